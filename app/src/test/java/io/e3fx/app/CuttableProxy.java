@@ -18,6 +18,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 
 /** The way to a member, which a test can cut and mend: hands bytes on from a port of its own. Thread-safe. */
 public final class CuttableProxy implements AutoCloseable {
@@ -47,6 +48,7 @@ public final class CuttableProxy implements AutoCloseable {
     private volatile boolean isCut;
     private final Queue<Delayed> delayed = new ConcurrentLinkedQueue<>();
     private volatile Function<String, Fate> fates = _ -> Fate.FORWARD;
+    private volatile UnaryOperator<String> responseEdit = UnaryOperator.identity();
     private volatile boolean isHttp2Only;
     private volatile BooleanSupplier dropsResponse = () -> false;
 
@@ -83,6 +85,11 @@ public final class CuttableProxy implements AutoCloseable {
     /** Decides on each read from a client, which it receives as ISO 8859-1. */
     public void interceptRequests(Function<String, Fate> decision) {
         fates = decision;
+    }
+
+    /** Edits each read from the member, as ISO 8859-1, without changing its length. */
+    public void editResponses(UnaryOperator<String> edit) {
+        responseEdit = edit;
     }
 
     /** Sends the delayed bytes to the member. */
@@ -184,7 +191,8 @@ public final class CuttableProxy implements AutoCloseable {
                 }
                 countAndHold(isResponse);
                 if (!blackholed.contains(from)) {
-                    out.write(buffer, 0, count);
+                    String bytes = new String(buffer, 0, count, StandardCharsets.ISO_8859_1);
+                    out.write((isResponse ? responseEdit.apply(bytes) : bytes).getBytes(StandardCharsets.ISO_8859_1));
                 }
             }
         } catch (IOException | InterruptedException _) {

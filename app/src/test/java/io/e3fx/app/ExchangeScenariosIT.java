@@ -78,7 +78,7 @@ class ExchangeScenariosIT {
         driver.type(file.toString());
         driver.press(KeyCode.ENTER);
         driver.await("what it does", () -> driver.shows("1 new, 2 changed, 1 identical."));
-        driver.await("how much", () -> driver.shows("Change 3 keys"));
+        driver.await("how much", () -> driver.shows("Create 1 key, update 2 keys"));
         assertThat(driver.shows("it is 2")).isTrue();
         assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
 

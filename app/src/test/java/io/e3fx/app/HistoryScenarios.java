@@ -151,7 +151,7 @@ abstract class HistoryScenarios extends V3Window {
         driver.await("the deletion", () -> driver.shows("Restore 11 keys"));
         put("/jobs/00003", "theirs");
         driver.click("#dialog-action");
-        driver.await("the report", () -> driver.showsToast("10 of 11 done"));
+        driver.await("the report", () -> driver.showsToast("Created 10 keys. 1 skipped or failed."));
         assertThat(count("/jobs/")).isEqualTo(12);
         assertThat(get("/jobs/00003") + get("/jobs/00004") + get("/app/a")).isEqualTo("theirsjob4");
     }

@@ -158,7 +158,7 @@ abstract class OneTabScenarios extends V3Window {
         put("/d/later", "2");
         driver.click("Delete 1 key");
 
-        driver.await("the report", () -> driver.showsPartly("1 of 2 done") || driver.showsToast("1 of 2 done"));
+        driver.await("the report", () -> driver.showsToast("Deleted 1 key. 1 skipped or failed."));
         driver.reveal("/d/later");
         driver.await("the later key", () -> driver.value().equals("2"));
     }

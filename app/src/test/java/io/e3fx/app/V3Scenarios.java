@@ -122,7 +122,7 @@ abstract class V3Scenarios extends V3Window {
         assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
         driver.click("#dialog-action");
         // The finished task selects its target, which must not happen after the next step.
-        driver.await("the end of the move", () -> driver.showsToast("3 of 3 done"));
+        driver.await("the end of the move", () -> driver.showsToast("Moved 3 keys."));
         assertThat(get("app:data:user:name")).isEqualTo("two");
         assertThat(get("app:db:host")).isEmpty();
 
@@ -131,7 +131,7 @@ abstract class V3Scenarios extends V3Window {
         driver.await("the keys", () -> driver.showsPartly("Delete 3 keys"));
         put("app:late", "kept");
         driver.click("#dialog-action");
-        driver.await("the report", () -> driver.showsToast("3 of 4 done"));
+        driver.await("the report", () -> driver.showsToast("Deleted 3 keys. 1 skipped or failed."));
         assertThat(get("app:data:host")).isEmpty();
         assertThat(get("app:late")).isEqualTo("kept");
         assertThat(get("web/one")).isEqualTo("1");

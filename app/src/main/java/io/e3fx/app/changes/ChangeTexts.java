@@ -3,7 +3,6 @@ package io.e3fx.app.changes;
 import io.e3fx.app.fx.Texts;
 import io.e3fx.app.session.ProblemTexts;
 import io.e3fx.icons.Icon;
-import io.e3fx.launcher.client.KeyNode;
 
 /** Says changes, tasks and what went wrong in the user's language. Immutable. */
 public final class ChangeTexts {
@@ -45,11 +44,16 @@ public final class ChangeTexts {
         return texts.get("activity." + label.activity(), label.subject());
     }
 
+    /** What a task will do, for a confirmation. */
+    public String confirmation(TaskLabel label, KeyTally planned) {
+        return texts.get("tasks.told", task(label), texts.get("report.done", planned.planned(texts)));
+    }
+
     /** What a task has done. */
     public String report(TaskReport report) {
         int troubles = report.failures().size();
         return texts.join(
-                texts.get("report.done", report.doneCount(), report.totalCount()),
+                texts.get("report.done", report.applied().done(texts)),
                 troubles == 0 ? "" : texts.get("report.left", troubles),
                 switch (report.end()) {
                     case COMPLETE -> "";
@@ -64,7 +68,7 @@ public final class ChangeTexts {
             case TaskFailure.Changed(var _, var _, var now) ->
                 texts.get(now.isPresent() ? "trouble.changed" : "trouble.gone");
             case TaskFailure.Exists _ -> texts.get("trouble.exists");
-            case TaskFailure.InTheWay(var _, KeyNode there) -> inTheWay(there, texts);
+            case TaskFailure.Blocked blocked -> blocked(blocked, texts);
             case TaskFailure.HiddenRemain _ -> texts.get("trouble.hidden");
             case TaskFailure.RanOut _ -> texts.get("trouble.ranOut");
             case TaskFailure.UnknownTtl _ -> texts.get("trouble.unknownTtl");
@@ -76,11 +80,9 @@ public final class ChangeTexts {
         };
     }
 
-    /** Why something can not be made where this is, or below it. */
-    public static String inTheWay(KeyNode there, Texts texts) {
-        return texts.get(
-                there.isDirectory() ? "trouble.directory" : "trouble.key",
-                there.key().toString());
+    /** Why a plan excludes a key. */
+    public static String blocked(TaskFailure.Blocked blocked, Texts texts) {
+        return texts.get("blocked." + blocked.reason(), blocked.cause().toString());
     }
 
     static Icon icon(JournalEntry entry) {
@@ -89,7 +91,7 @@ public final class ChangeTexts {
             case DELETE -> Icon.DELETE;
             case TTL -> Icon.CLOCK;
             case RESTORE -> Icon.HISTORY;
-            case MOVE, COPY, FILES, UNDO, REDO -> Icon.COPY;
+            case MOVE, COPY, COMPARE, FILES, UNDO, REDO -> Icon.COPY;
         };
     }
 

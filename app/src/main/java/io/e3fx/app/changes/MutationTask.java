@@ -12,8 +12,12 @@ import io.e3fx.launcher.client.Mutation.Group;
 import io.e3fx.launcher.client.Write;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /**
  * Applies the mutations of a task and keeps its report. With transactions a step is a group, such as one moved key, and
@@ -25,6 +29,7 @@ public final class MutationTask {
     private final Job.Monitor monitor;
     private final int maxInFlight;
     private final List<TaskFailure> failures = new ArrayList<>();
+    private KeyTally tally = KeyTally.NONE;
     private int doneCount;
     private int totalCount;
     private volatile boolean isStopped;
@@ -47,10 +52,20 @@ public final class MutationTask {
      * @param notDone receives each write that was not applied, and calls {@link #fail}, {@link #done} or {@link #drop}
      */
     public void apply(List<Group> groups, Consumer<GroupWrite> notDone) {
-        apply(groups, notDone, _ -> {});
+        apply(groups, Map.of(), notDone);
     }
 
-    void apply(List<Group> groups, Consumer<GroupWrite> notDone, Consumer<List<GroupWrite>> applied) {
+    /** The same with the number of keys in each deleted directory, so that the report counts them. */
+    public void apply(List<Group> groups, Map<Key, Integer> treeKeyCounts, Consumer<GroupWrite> notDone) {
+        apply(groups, treeKeyCounts, notDone, _ -> {});
+    }
+
+    void apply(
+            List<Group> groups,
+            Map<Key, Integer> treeKeyCounts,
+            Consumer<GroupWrite> notDone,
+            Consumer<List<GroupWrite>> applied) {
+        Queue<GroupWrite> written = new ConcurrentLinkedQueue<>();
         boolean isAtomic = hasTransactions();
         count(
                 0,
@@ -67,8 +82,18 @@ public final class MutationTask {
                 }
             });
             applied.accept(done);
+            written.addAll(done);
             count((int) done.stream().map(GroupWrite::groupIndex).distinct().count(), 0);
         });
+        written.stream()
+                .collect(Collectors.groupingBy(
+                        GroupWrite::groupIndex, Collectors.mapping(GroupWrite::write, Collectors.toList())))
+                .values()
+                .forEach(writes -> add(KeyTally.of(writes, treeKeyCounts)));
+    }
+
+    private synchronized void add(KeyTally more) {
+        tally = tally.and(more);
     }
 
     /** Adds a step that cannot be done. */
@@ -108,7 +133,7 @@ public final class MutationTask {
         TaskReport.End end = isStopped
                 ? TaskReport.End.STOPPED
                 : monitor.isCancelled() && doneCount < totalCount ? TaskReport.End.CANCELLED : TaskReport.End.COMPLETE;
-        return new TaskReport(doneCount, totalCount, failures, end);
+        return new TaskReport(doneCount, totalCount, tally, failures, end);
     }
 
     /**

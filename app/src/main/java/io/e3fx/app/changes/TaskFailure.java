@@ -23,11 +23,34 @@ public sealed interface TaskFailure {
     record Exists(Key key) implements TaskFailure {}
 
     /**
-     * It can not be made.
+     * The plan excludes it.
      *
-     * @param there a key where a directory would be, or the reverse; here or above
+     * @param cause the key itself, or the one above it that is in the way
      */
-    record InTheWay(Key key, KeyNode there) implements TaskFailure {}
+    record Blocked(Key key, Reason reason, Key cause) implements TaskFailure {
+        /** Why a key is excluded. */
+        public enum Reason {
+            /** v2: a key exists where a directory is needed. */
+            KEY,
+            /** v2: a directory exists, or is needed, where the key would be. */
+            DIRECTORY,
+            /** v2 would store it under another name. */
+            NAME,
+            /** v2 cannot return a value that is not valid UTF-8. */
+            BINARY,
+            /** Another key of the plan has the same destination. */
+            DUPLICATE,
+            /** The user may not read it at the destination. */
+            UNREADABLE,
+            /** It is at the destination, and the source cannot show whether it has the key too. */
+            UNKNOWN_AT_SOURCE
+        }
+
+        /** A key that is itself the cause. */
+        public Blocked(Key key, Reason reason) {
+            this(key, reason, key);
+        }
+    }
 
     /** The directory is not empty although nothing is listed in it: hidden keys remain. */
     record HiddenRemain(Key key) implements TaskFailure {}
@@ -59,7 +82,7 @@ public sealed interface TaskFailure {
             case Failed(var _, Problem problem) -> !(problem instanceof Problem.Refused);
             case Changed _,
                     Exists _,
-                    InTheWay _,
+                    Blocked _,
                     HiddenRemain _,
                     RanOut _,
                     UnknownTtl _,

@@ -16,6 +16,8 @@ public record TaskLabel(Activity activity, String subject) {
         REQUEST,
         MOVE,
         COPY,
+        /** Selected differences of a comparison are applied, which may delete keys. */
+        COMPARE,
         DELETE,
         FILES,
         TTL,

@@ -7,10 +7,11 @@ import java.util.List;
  *
  * @param doneCount how many of its steps were done
  * @param totalCount how many there were to do
+ * @param applied what the steps that were done have changed
  * @param failures what was not done although it was its turn
  * @param end how it ended
  */
-public record TaskReport(int doneCount, int totalCount, List<TaskFailure> failures, End end) {
+public record TaskReport(int doneCount, int totalCount, KeyTally applied, List<TaskFailure> failures, End end) {
 
     /** How a task can end. */
     public enum End {

@@ -45,7 +45,10 @@ public final class UndoCommands implements ChangesViewModel.Talk {
             goOn.run();
         } else {
             page.safeguard()
-                    .sure(texts.task(new TaskLabel(activity, entry.label().subject())), goOn);
+                    .sure(
+                            texts.confirmation(
+                                    new TaskLabel(activity, entry.label().subject()), UndoRun.tally(entry, direction)),
+                            goOn);
         }
     }
 
@@ -53,7 +56,8 @@ public final class UndoCommands implements ChangesViewModel.Talk {
     public void tell(Direction direction, JournalEntry entry, TaskReport report) {
         String what = entry.label().subject();
         if (report.isAllDone()) {
-            page.host().toast(page.text(direction == Direction.UNDO ? "changes.undone" : "changes.redone", what));
+            String done = page.text(direction == Direction.UNDO ? "changes.undone" : "changes.redone", what);
+            page.host().toast(entry.single().isPresent() ? done : page.text("tasks.told", done, texts.report(report)));
         } else if (report.totalCount() == 1 && report.failures().size() == 1) {
             tell(what, report.failures().getFirst());
         } else {

@@ -56,11 +56,33 @@ final class UndoRun implements Job {
                 .toList();
     }
 
+    /** What it does if nobody has changed the keys. */
+    static KeyTally tally(JournalEntry entry, Direction direction) {
+        return groups(entry, direction).stream()
+                .map(group -> group.stream()
+                        .map(item -> entry.items().get(item).change())
+                        .filter(change -> change.refusal().isEmpty())
+                        .map(change -> KeyTally.of(effect(change, direction), 1))
+                        .reduce(KeyTally.NONE, KeyTally::and)
+                        .asGroup())
+                .reduce(KeyTally.NONE, KeyTally::and);
+    }
+
+    private static KeyTally.Effect effect(Change change, Direction direction) {
+        if (change.before().or(change::after).filter(KeyNode::isDirectory).isPresent()) {
+            return KeyTally.Effect.DIRECTORY;
+        }
+        if (change.before().isPresent() && change.after().isPresent()) {
+            return KeyTally.Effect.UPDATE;
+        }
+        return target(change, direction).isPresent() ? KeyTally.Effect.CREATE : KeyTally.Effect.DELETE;
+    }
+
     @Override
     public TaskReport run(Monitor monitor) {
         TaskLabel.Activity activity = direction == Direction.UNDO ? TaskLabel.Activity.UNDO : TaskLabel.Activity.REDO;
         MutationTask task = new MutationTask(keys.unrecorded(activity), monitor, 1);
-        Collection<List<Integer>> groups = groups();
+        Collection<List<Integer>> groups = groups(entry, direction);
         // The guard of a key that occurs again is known only after the earlier write.
         List<List<Integer>> round = new ArrayList<>();
         Set<Bytes> written = new HashSet<>();
@@ -88,7 +110,7 @@ final class UndoRun implements Job {
     }
 
     /** The indexes of the items by group; for undo the last change is first. */
-    private Collection<List<Integer>> groups() {
+    private static Collection<List<Integer>> groups(JournalEntry entry, Direction direction) {
         List<Integer> items = IntStream.range(0, entry.items().size())
                 .filter(item -> isToBeTaken(entry.items().get(item), direction))
                 .boxed()
@@ -113,6 +135,7 @@ final class UndoRun implements Job {
         }
         task.apply(
                 groups,
+                Map.of(),
                 failed -> task.fail(failure(change(item(items, failed)), failed)),
                 applied -> keys.keeper().update(journal -> taken(journal, items, applied)));
     }

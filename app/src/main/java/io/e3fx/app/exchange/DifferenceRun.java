@@ -1,6 +1,7 @@
 package io.e3fx.app.exchange;
 
 import io.e3fx.app.changes.Job;
+import io.e3fx.app.changes.KeyTally;
 import io.e3fx.app.changes.TaskFailure;
 import io.e3fx.app.changes.TaskReport;
 import io.e3fx.app.operations.DeletionRun;
@@ -26,9 +27,9 @@ public record DifferenceRun(TransferPlan plan, List<KeyNode> removed) {
         removed = List.copyOf(removed);
     }
 
-    /** How many keys it changes. */
-    public int keyCount() {
-        return plan.keyCount() + removed.size();
+    /** What it does if nobody has changed the keys. */
+    public KeyTally tally() {
+        return plan.tally(OnExisting.OVERWRITE).and(KeyTally.of(KeyTally.Effect.DELETE, removed.size()));
     }
 
     /** The same as work for a task. */
@@ -47,6 +48,7 @@ public record DifferenceRun(TransferPlan plan, List<KeyNode> removed) {
         return new TaskReport(
                 made.doneCount() + removed.doneCount(),
                 made.totalCount() + removed.totalCount(),
+                made.applied().and(removed.applied()),
                 failures,
                 removed.end());
     }

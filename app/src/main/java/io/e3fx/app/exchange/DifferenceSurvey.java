@@ -21,6 +21,7 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.IntConsumer;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** Finds what a directory here would have to become to be as a file, or as a directory elsewhere. Immutable. */
@@ -88,6 +89,7 @@ public final class DifferenceSurvey {
                 Transfer.Kind.TAKE_OVER,
                 new Transfer.Route(top, top),
                 wanted.subtree(),
+                wanted.mayOmit(),
                 contents.losses().and(wanted.losses()),
                 scope,
                 isCancelled);
@@ -103,9 +105,22 @@ public final class DifferenceSurvey {
             IntConsumer progress) {
         return switch (new SubtreeReader(there, limits.planned()).read(route.source(), isCancelled, progress)) {
             case SubtreeReader.Result.Read(Subtree subtree) ->
-                planned(kind, route, subtree, Losses.NONE, scope, isCancelled);
+                planned(
+                        kind,
+                        route,
+                        subtree,
+                        key -> route.mayComeFrom(key, subtree.unreadable())
+                                || (there.revisions().isEmpty() && isHiddenBelow(route.target(), key)),
+                        Losses.NONE,
+                        scope,
+                        isCancelled);
             case SubtreeReader.Result other -> unread(other, route.source());
         };
+    }
+
+    /** Whether a v2 listing of the directory would omit the key. */
+    private static boolean isHiddenBelow(Key directory, Key key) {
+        return !key.bytes().equals(directory.bytes()) && (key.isHidden() || isHiddenBelow(directory, key.parent()));
     }
 
     /** Reads these keys and directories of a snapshot, then what is here under the same names. */
@@ -115,13 +130,15 @@ public final class DifferenceSurvey {
                 paths.stream().map(path -> new Transfer.Route(path, path)).toList());
         return result(
                 new TransferSurvey(snapshot, keys, limits, clock).survey(transfer, isCancelled, _ -> {}),
-                plan -> new Result.Found(new Differences(plan, List.of(), Losses.NONE)));
+                plan -> new Result.Found(new Differences(plan, Losses.NONE)));
     }
 
+    /** {@code mayOmit} says of a key here whether the source may have it without showing it. */
     private Result planned(
             Transfer.Kind kind,
             Transfer.Route route,
             Subtree wanted,
+            Predicate<Key> mayOmit,
             Losses losses,
             Scope scope,
             BooleanSupplier isCancelled) {
@@ -130,8 +147,8 @@ public final class DifferenceSurvey {
         return result(
                 survey.planned(transfer, List.of(wanted), isCancelled, clock.instant()),
                 plan -> scope == Scope.THERE
-                        ? new Result.Found(new Differences(plan, List.of(), losses))
-                        : withOnlyHere(plan, route.target(), losses, isCancelled));
+                        ? new Result.Found(new Differences(plan, losses))
+                        : withOnlyHere(plan, route.target(), mayOmit, losses, isCancelled));
     }
 
     private static Result result(TransferSurvey.Result surveyed, Function<TransferPlan, Result> planned) {
@@ -144,16 +161,26 @@ public final class DifferenceSurvey {
         };
     }
 
-    private Result withOnlyHere(TransferPlan plan, Key directory, Losses losses, BooleanSupplier isCancelled) {
-        Set<Key> targets = plan.items().stream().map(TransferPlan.Item::target).collect(Collectors.toSet());
+    private Result withOnlyHere(
+            TransferPlan plan, Key directory, Predicate<Key> mayOmit, Losses losses, BooleanSupplier isCancelled) {
+        // A v2 key in the place of a directory is already listed as an obstacle.
+        Set<Bytes> targets = plan.items().stream()
+                .filter(item -> !item.source().isDirectory() || item.place() == TransferPlan.Place.BLOCKED)
+                .map(item -> item.target().bytes())
+                .collect(Collectors.toSet());
         return switch (new SubtreeReader(keys, limits.planned()).read(directory, isCancelled, _ -> {})) {
             case SubtreeReader.Result.Read(Subtree here) -> {
                 List<KeyNode> alone = here.nodes().stream()
-                        .filter(node -> !node.isDirectory() && !targets.contains(node.key()))
+                        .filter(node -> !node.isDirectory()
+                                && !targets.contains(node.key().bytes()))
                         .toList();
-                yield new Result.Found(new Differences(plan, alone, losses));
+                yield new Result.Found(new Differences(
+                        plan.withUnreadableTargets(here.unreadable()),
+                        alone.stream().filter(node -> !mayOmit.test(node.key())).toList(),
+                        alone.stream().filter(node -> mayOmit.test(node.key())).toList(),
+                        losses));
             }
-            case SubtreeReader.Result.Missing _ -> new Result.Found(new Differences(plan, List.of(), losses));
+            case SubtreeReader.Result.Missing _ -> new Result.Found(new Differences(plan, losses));
             case SubtreeReader.Result other -> unread(other, directory);
         };
     }

@@ -1,5 +1,6 @@
 package io.e3fx.app.exchange;
 
+import io.e3fx.app.changes.TaskFailure.Blocked;
 import io.e3fx.app.exchange.KeyDifference.Kind;
 import io.e3fx.app.operations.TransferPlan;
 import io.e3fx.launcher.client.Key;
@@ -15,12 +16,18 @@ import java.util.stream.Stream;
  *
  * @param plan makes here what is elsewhere
  * @param onlyHere keys that are not there; none when that was not asked
+ * @param uncertain keys that were not found there, but may be in a part that was not read
  * @param losses what of a file can not come here
  */
-public record Differences(TransferPlan plan, List<KeyNode> onlyHere, Losses losses) {
-
+public record Differences(TransferPlan plan, List<KeyNode> onlyHere, List<KeyNode> uncertain, Losses losses) {
     public Differences {
         onlyHere = List.copyOf(onlyHere);
+        uncertain = List.copyOf(uncertain);
+    }
+
+    /** Differences that do not cover the keys which exist only here. */
+    Differences(TransferPlan plan, Losses losses) {
+        this(plan, List.of(), List.of(), losses);
     }
 
     /** Each key, by its name. */
@@ -29,8 +36,16 @@ public record Differences(TransferPlan plan, List<KeyNode> onlyHere, Losses loss
                 .filter(item -> !item.source().isDirectory())
                 .map(Differences::difference);
         Stream<KeyDifference> alone = onlyHere.stream()
-                .map(node -> new KeyDifference(node.key(), Kind.ONLY_HERE, Optional.of(node), Optional.empty()));
-        return Stream.concat(planned, alone)
+                .map(node -> new KeyDifference(
+                        node.key(), Kind.ONLY_HERE, Optional.of(node), Optional.empty(), Optional.empty()));
+        Stream<KeyDifference> kept = uncertain.stream()
+                .map(node -> new KeyDifference(
+                        node.key(),
+                        Kind.BLOCKED,
+                        Optional.of(node),
+                        Optional.empty(),
+                        Optional.of(new Blocked(node.key(), Blocked.Reason.UNKNOWN_AT_SOURCE))));
+        return Stream.concat(planned, Stream.concat(alone, kept))
                 .sorted(Comparator.comparing(KeyDifference::key))
                 .toList();
     }
@@ -43,7 +58,8 @@ public record Differences(TransferPlan plan, List<KeyNode> onlyHere, Losses loss
             case BLOCKED -> Kind.BLOCKED;
         };
         Optional<KeyNode> wanted = Optional.of(item.source());
-        return new KeyDifference(item.target(), kind, kind == Kind.SAME ? wanted : item.existing(), wanted);
+        return new KeyDifference(
+                item.target(), kind, kind == Kind.SAME ? wanted : item.existing(), wanted, item.obstacle());
     }
 
     /** The work that makes an end to the differences of these keys. */

@@ -1,5 +1,6 @@
 package io.e3fx.app.exchange;
 
+import io.e3fx.app.changes.KeyTally;
 import io.e3fx.app.compare.ComparisonView;
 import io.e3fx.app.exchange.DifferenceSurvey.Result;
 import io.e3fx.app.exchange.DifferenceSurvey.Scope;
@@ -8,7 +9,8 @@ import io.e3fx.app.fx.Nodes;
 import io.e3fx.app.fx.RequestDialog;
 import io.e3fx.app.fx.Subscriptions;
 import io.e3fx.app.fx.Texts;
-import io.e3fx.app.operations.LeaseWarnings;
+import io.e3fx.app.operations.PlanWarnings;
+import io.e3fx.app.operations.TransferPlan;
 import io.e3fx.app.page.Page;
 import io.e3fx.app.page.PageContext;
 import io.e3fx.icons.Icon;
@@ -36,7 +38,7 @@ final class DifferencesDialog extends RequestDialog {
     private final BiConsumer<String, DifferenceRun> start;
     private final TextField directory = new TextField();
     private final CheckBox both = new CheckBox();
-    private final Label leases = sentence("");
+    private final Label warnings = sentence("");
     private final Subscriptions subscriptions = new Subscriptions();
 
     /**
@@ -82,7 +84,7 @@ final class DifferencesDialog extends RequestDialog {
         VBox.setVgrow(content(), Priority.ALWAYS);
         VBox.setVgrow(view, Priority.ALWAYS);
         VBox.setVgrow(comparison, Priority.ALWAYS);
-        content().getChildren().addAll(view, leases);
+        content().getChildren().addAll(view, warnings);
         if (isReadOnly) {
             view.hideSelection();
         }
@@ -90,7 +92,7 @@ final class DifferencesDialog extends RequestDialog {
         directory.textProperty().subscribe((_, _) -> model.forget());
         both.selectedProperty().subscribe((_, _) -> model.forget());
         subscriptions.add(model.stateProperty().subscribe(state -> show(state)));
-        subscriptions.add(model.chosenCountProperty().subscribe(_ -> showAction()));
+        subscriptions.add(model.selectedProperty().subscribe(_ -> showAction()));
         subscriptions.add(comparison.managedProperty().subscribe(_ -> fit()));
         addStyleClass("differences-dialog");
         onClosed(() -> {
@@ -122,24 +124,26 @@ final class DifferencesDialog extends RequestDialog {
     }
 
     private void show(State state) {
-        leases.setText(
-                state instanceof State.Found found && !isReadOnly
-                        ? LeaseWarnings.of(found.differences().plan(), texts)
-                        : "");
-        Nodes.show(leases, !leases.getText().isEmpty());
+        Optional<TransferPlan> plan = state instanceof State.Found found
+                ? Optional.of(found.differences().plan())
+                : Optional.empty();
+        warnings.setText(
+                plan.map(shown -> isReadOnly ? PlanWarnings.unreadable(shown, texts) : PlanWarnings.of(shown, texts))
+                        .orElse(""));
+        Nodes.show(warnings, !warnings.getText().isEmpty());
         refuse(state instanceof State.Refused(Result why) ? reason(why) : "");
         showAction();
     }
 
     private void showAction() {
         State state = model.stateProperty().get();
-        int count = model.chosenCountProperty().get();
+        KeyTally selected = model.selectedProperty().get();
         action().setText(
                         state instanceof State.Found && !isReadOnly
-                                ? texts.get("differences.take", count)
+                                ? selected.planned(texts)
                                 : texts.get("differences.look"));
-        action().setDisable(
-                        state instanceof State.Reading || (state instanceof State.Found && (isReadOnly || count == 0)));
+        action().setDisable(state instanceof State.Reading
+                || (state instanceof State.Found && (isReadOnly || selected.equals(KeyTally.NONE))));
     }
 
     private String reason(Result why) {

@@ -106,9 +106,10 @@ public final class DifferencesView extends VBox implements AutoCloseable {
     }
 
     private String here(KeyDifference difference) {
-        return difference.kind() == Kind.BLOCKED
-                ? ChangeTexts.inTheWay(difference.here().orElseThrow(), texts)
-                : glance(difference.here());
+        return difference
+                .obstacle()
+                .map(blocked -> ChangeTexts.blocked(blocked, texts))
+                .orElseGet(() -> glance(difference.here()));
     }
 
     private String glance(Optional<KeyNode> node) {
@@ -118,9 +119,8 @@ public final class DifferencesView extends VBox implements AutoCloseable {
                                     || ByteKind.summary(bytes).isPresent()
                             ? TreeEntry.glance(bytes)
                             : texts.get("differences.bytes");
-                    return there.ttl()
-                            .map(ttl -> value + " (" + Durations.text(ttl) + ")")
-                            .orElse(value);
+                    String ttl = there.ttl().map(Durations::text).orElseGet(() -> texts.get("details.lease"));
+                    return there.expires() ? value + " (" + ttl + ")" : value;
                 })
                 .orElse("");
     }

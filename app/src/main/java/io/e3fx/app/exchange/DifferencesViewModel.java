@@ -1,5 +1,6 @@
 package io.e3fx.app.exchange;
 
+import io.e3fx.app.changes.KeyTally;
 import io.e3fx.app.exchange.KeyDifference.Kind;
 import io.e3fx.app.fx.Background;
 import io.e3fx.app.fx.Latest;
@@ -9,8 +10,6 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import javafx.beans.property.BooleanProperty;
-import javafx.beans.property.ReadOnlyIntegerProperty;
-import javafx.beans.property.ReadOnlyIntegerWrapper;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.beans.property.SimpleBooleanProperty;
@@ -53,7 +52,7 @@ public final class DifferencesViewModel implements AutoCloseable {
 
     private final Latest work;
     private final ReadOnlyObjectWrapper<State> state = new ReadOnlyObjectWrapper<>(new State.Nothing());
-    private final ReadOnlyIntegerWrapper chosenCount = new ReadOnlyIntegerWrapper();
+    private final ReadOnlyObjectWrapper<KeyTally> selected = new ReadOnlyObjectWrapper<>(KeyTally.NONE);
 
     /** Shows nothing yet. */
     public DifferencesViewModel(Background background) {
@@ -65,9 +64,9 @@ public final class DifferencesViewModel implements AutoCloseable {
         return state.getReadOnlyProperty();
     }
 
-    /** How many shall have an end. */
-    public ReadOnlyIntegerProperty chosenCountProperty() {
-        return chosenCount.getReadOnlyProperty();
+    /** What applying the selected differences does. */
+    public ReadOnlyObjectProperty<KeyTally> selectedProperty() {
+        return selected.getReadOnlyProperty();
     }
 
     /** Reads both sides; what was asked before is given up. */
@@ -80,7 +79,7 @@ public final class DifferencesViewModel implements AutoCloseable {
     public void forget() {
         work.cancel();
         state.set(new State.Nothing());
-        chosenCount.set(0);
+        selected.set(KeyTally.NONE);
     }
 
     /** What is new or changed is chosen; what is here alone goes only when a person wants that. */
@@ -96,10 +95,18 @@ public final class DifferencesViewModel implements AutoCloseable {
                     return new Row(difference, new SimpleBooleanProperty(kind == Kind.NEW || kind == Kind.CHANGED));
                 })
                 .toList();
-        chosenCount.set((int) rows.stream().filter(row -> row.chosen().get()).count());
-        rows.forEach(row ->
-                row.chosen().subscribe((_, isChosen) -> chosenCount.set(chosenCount.get() + (isChosen ? 1 : -1))));
+        selected.set(KeyTally.NONE);
+        for (Row row : rows) {
+            row.difference().kind().effect().ifPresent(effect -> {
+                count(effect, row.chosen().get() ? 1 : 0);
+                row.chosen().subscribe((_, isChosen) -> count(effect, isChosen ? 1 : -1));
+            });
+        }
         state.set(new State.Found(differences, rows));
+    }
+
+    private void count(KeyTally.Effect effect, int change) {
+        selected.set(selected.get().and(KeyTally.of(effect, change)));
     }
 
     /** Chooses all that can be done something about, or none. */
@@ -113,7 +120,8 @@ public final class DifferencesViewModel implements AutoCloseable {
 
     /** The work that makes an end to what is chosen; absent when nothing is. */
     public Optional<DifferenceRun> run() {
-        return state.get() instanceof State.Found(Differences differences, var rows) && chosenCount.get() > 0
+        return state.get() instanceof State.Found(Differences differences, var rows)
+                        && !selected.get().equals(KeyTally.NONE)
                 ? Optional.of(differences.taking(rows.stream()
                         .filter(row -> row.chosen().get())
                         .map(row -> row.difference().key())

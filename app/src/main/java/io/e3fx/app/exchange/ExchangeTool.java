@@ -51,7 +51,7 @@ public final class ExchangeTool implements Tool {
     public void addTo(CommandTable commands, ToolPanes panes) {
         commands.on(EXPORT, this::export)
                 .on(IMPORT, () -> show(fileSide(), Scope.THERE, Activity.FILES))
-                .on(COMPARE, () -> show(clusterSide(), Scope.BOTH, Activity.COPY));
+                .on(COMPARE, () -> show(clusterSide(), Scope.BOTH, Activity.COMPARE));
     }
 
     /**
@@ -109,6 +109,7 @@ public final class ExchangeTool implements Tool {
                         survey,
                         (subject, run) -> operations.run(
                                 new TaskLabel(activity, subject),
+                                run.tally(),
                                 keys -> run.job(
                                         keys,
                                         OperationCommands.limits(),

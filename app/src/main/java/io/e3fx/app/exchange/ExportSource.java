@@ -6,6 +6,7 @@ import io.e3fx.app.session.SelectionReader;
 import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
+import io.e3fx.launcher.client.KeyRange;
 import java.nio.ByteBuffer;
 import java.util.BitSet;
 import java.util.List;
@@ -53,6 +54,10 @@ final class ExportSource implements SelectionReader.Sink, AutoCloseable {
     @Override
     public void key(KeyNode node) {
         Key key = node.key();
+        if (node.isDirectoryMarker()) {
+            losses.add(Loss.MARKER, key.toString());
+            return;
+        }
         Bytes value = node.value().orElse(Bytes.EMPTY);
         if (LostBytes.areIn(value)) {
             losses.add(Loss.DAMAGED, key.toString());
@@ -87,6 +92,11 @@ final class ExportSource implements SelectionReader.Sink, AutoCloseable {
         if (isEmpty || node.expires()) {
             losses.add(isEmpty ? Loss.EMPTY_DIRECTORY : Loss.TIME, node.key().toString());
         }
+    }
+
+    @Override
+    public void unreadable(KeyRange range) {
+        losses.add(Loss.UNREADABLE, range.toString());
     }
 
     @Override

@@ -1,5 +1,7 @@
 package io.e3fx.app.exchange;
 
+import io.e3fx.app.changes.KeyTally;
+import io.e3fx.app.changes.TaskFailure.Blocked;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
 import java.util.Optional;
@@ -9,10 +11,12 @@ import java.util.Optional;
  *
  * @param key its path here
  * @param kind how they stand
- * @param here what is here; of one that is blocked what stands in its way, here or above
+ * @param here what is here
  * @param wanted what would be here
+ * @param obstacle why it is blocked
  */
-public record KeyDifference(Key key, Kind kind, Optional<KeyNode> here, Optional<KeyNode> wanted) {
+public record KeyDifference(
+        Key key, Kind kind, Optional<KeyNode> here, Optional<KeyNode> wanted, Optional<Blocked> obstacle) {
 
     /** How two keys can stand to each other. */
     public enum Kind {
@@ -22,14 +26,24 @@ public record KeyDifference(Key key, Kind kind, Optional<KeyNode> here, Optional
         CHANGED,
         /** It is here alone. */
         ONLY_HERE,
-        /** A key stands where a directory would be, or a directory where a key would be. */
+        /** Nothing can be planned for it. */
         BLOCKED,
         /** Both are the same. */
         SAME;
 
         /** Whether there is something to do about it. */
         public boolean isPossible() {
-            return this == NEW || this == CHANGED || this == ONLY_HERE;
+            return effect().isPresent();
+        }
+
+        /** What applying it does. */
+        Optional<KeyTally.Effect> effect() {
+            return switch (this) {
+                case NEW -> Optional.of(KeyTally.Effect.CREATE);
+                case CHANGED -> Optional.of(KeyTally.Effect.UPDATE);
+                case ONLY_HERE -> Optional.of(KeyTally.Effect.DELETE);
+                case BLOCKED, SAME -> Optional.empty();
+            };
         }
     }
 }

@@ -12,6 +12,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /** Turns the entries of a file into keys of a cluster. Immutable. */
 record KeyNaming(boolean hasTextPaths, char separator) {
@@ -31,8 +32,12 @@ record KeyNaming(boolean hasTextPaths, char separator) {
         return Key.of(prefix.slice(0, Math.max(0, prefix.size() - 1)), separator);
     }
 
-    /** Keys that shall be made, after the directories that they are in, and what can not be. */
-    record Wanted(Subtree subtree, Losses losses) {}
+    /**
+     * The keys of a file, after the directories that they are in.
+     *
+     * @param mayOmit whether the file's origin may have a key that the subtree lacks
+     */
+    record Wanted(Subtree subtree, Predicate<Key> mayOmit, Losses losses) {}
 
     /**
      * The keys that a file stands for here.
@@ -46,10 +51,8 @@ record KeyNaming(boolean hasTextPaths, char separator) {
         Set<Key> directories = new LinkedHashSet<>();
         for (FileEntry entry : contents.entries()) {
             Bytes name = start.concat(entry.name());
-            if (name.isEmpty() || (hasTextPaths && !isInV2(name))) {
+            if (name.isEmpty()) {
                 losses.add(Loss.NAME, entry.name().toString());
-            } else if (hasTextPaths && !entry.value().isText()) {
-                losses.add(Loss.BYTES, entry.name().toString());
             } else {
                 Key path = Key.of(name, separator);
                 path.ancestors().stream()
@@ -60,17 +63,27 @@ record KeyNaming(boolean hasTextPaths, char separator) {
             }
         }
         List<KeyNode> nodes = new ArrayList<>();
-        directories.forEach(path -> nodes.add(directory(path)));
-        for (KeyNode key : keys) {
-            if (!directories.contains(key.key())) {
-                nodes.add(key);
-            } else if (hasTextPaths) {
-                losses.add(Loss.ALSO_DIRECTORY, key.key().toString());
-            } else {
-                nodes.add(called(key, key.key().own()));
+        directories.forEach(path -> nodes.add(KeyNode.directory(path)));
+        keys.forEach(key ->
+                nodes.add(directories.contains(key.key()) ? key.at(key.key().own()) : key));
+        return new Wanted(new Subtree(nodes), mayOmit(contents, start, top), losses.losses());
+    }
+
+    private Predicate<Key> mayOmit(FileContents contents, Bytes start, Key top) {
+        Losses losses = contents.losses();
+        List<Key> skipped = new ArrayList<>();
+        for (Loss loss : List.of(Loss.NO_VALUE, Loss.LIST)) {
+            List<String> names = losses.names().getOrDefault(loss, List.of());
+            names.forEach(name -> skipped.add(Key.of(start.concat(Bytes.of(name)), separator)));
+            if (names.size() < losses.count(loss)) {
+                skipped.add(top);
             }
         }
-        return new Wanted(new Subtree(nodes), losses.losses());
+        // Relative names cannot express the key that has the directory's own name.
+        return key -> losses.names().containsKey(Loss.PARTIAL)
+                || (contents.naming() == FileContents.Naming.RELATIVE
+                        && key.bytes().equals(top.bytes()))
+                || skipped.stream().anyMatch(key::isAtOrBelow);
     }
 
     /** Whole keys that are all in the directory keep their names. Others move into it, without a doubled separator. */
@@ -85,26 +98,8 @@ record KeyNaming(boolean hasTextPaths, char separator) {
                 : prefix;
     }
 
-    /** The v2 API cleans paths, so that other names would be those of other keys. */
-    private static boolean isInV2(Bytes name) {
-        String path = name.text() + "/";
-        return name.isText()
-                && path.startsWith("/")
-                && !path.contains("//")
-                && !path.contains("/./")
-                && !path.contains("/../");
-    }
-
     private static KeyNode node(Key path, FileEntry entry, Instant now) {
         return new KeyNode(
                 path, Optional.of(entry.value()), false, entry.ttl().map(now::plus), entry.ttl(), List.of(), 0, 0);
-    }
-
-    private static KeyNode called(KeyNode key, Key path) {
-        return new KeyNode(path, key.value(), false, key.expiration(), key.ttl(), List.of(), 0, 0);
-    }
-
-    private static KeyNode directory(Key path) {
-        return new KeyNode(path, Optional.empty(), true, Optional.empty(), Optional.empty(), List.of(), 0, 0);
     }
 }

@@ -14,16 +14,18 @@ public enum Loss {
     DAMAGED,
     /** A directory with nothing in it. */
     EMPTY_DIRECTORY,
+    /** A key by which e3w marks a directory. */
+    MARKER,
     /** The value of the directory itself, which has no name in it. */
     OWN_VALUE,
     /** In the file a name without a value. */
     NO_VALUE,
     /** In the file a list, which has no names. */
     LIST,
-    /** In the file a name that no key of this API can have. */
+    /** In the file an empty name. */
     NAME,
-    /** In the file a key that is a directory, too, which this API does not have. */
-    ALSO_DIRECTORY,
+    /** A range of keys that the user may not read. */
+    UNREADABLE,
     /** The value is imported, but backslashes that may be meant literally were read as escapes. */
     ESCAPES,
     /** A file or folder of Git or the Finder is skipped. */

@@ -106,6 +106,7 @@ public final class HistoryCommands {
                 List.of());
         operations.run(
                 new TaskLabel(Activity.RESTORE, (keys.size() == 1 ? first : path).toString()),
+                plan.tally(OnExisting.SKIP),
                 access -> new TransferRun(access, plan, OnExisting.SKIP, OperationCommands.limits(), clock),
                 () -> cluster.keys().reveal(first));
     }

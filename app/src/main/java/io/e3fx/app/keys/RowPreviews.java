@@ -88,13 +88,19 @@ final class RowPreviews {
     /** The entry with what is known of its value and TTL. Schedules loading the rest, if the row is still visible then. */
     TreeEntry complete(TreeEntry entry) {
         Optional<TreeEntry> preview = preview(entry);
+        long lease = lease(entry);
         if (needsValue(entry)
-                || leases.isDue(entry.lease())
+                || leases.isDue(lease)
                 || preview.filter(TreeEntry::isDirectory).isPresent()) {
             schedule();
         }
         return entry.with(
-                preview.orElse(entry).glance(), leases.of(entry.lease()).or(entry::expiration));
+                preview.orElse(entry).glance(), lease, leases.of(lease).or(entry::expiration));
+    }
+
+    /** Since etcd 3.7, a listing without values also lacks the leases. */
+    private long lease(TreeEntry entry) {
+        return entry.lease() != 0 ? entry.lease() : preview(entry).orElse(entry).lease();
     }
 
     /** To be called about once a second. */
@@ -161,7 +167,7 @@ final class RowPreviews {
                     .limit(batchSize)
                     .toList());
         }
-        leases.load(visible.stream().map(TreeEntry::lease).toList());
+        leases.load(visible.stream().map(this::lease).toList());
     }
 
     private void read(List<Version> wanted) {
@@ -188,7 +194,7 @@ final class RowPreviews {
         Map<Key, TreeEntry> entries = new HashMap<>();
         int largest = 1;
         for (KeyNode node : nodes) {
-            entries.put(node.key(), TreeEntry.of(node));
+            entries.put(node.key(), node.isDirectoryMarker() ? TreeEntry.marked(node) : TreeEntry.of(node));
             largest = Math.max(largest, node.value().map(Bytes::size).orElse(0));
         }
         return Optional.of(new Batch(entries, largest));

@@ -52,14 +52,19 @@ public record TreeEntry(
         return new TreeEntry(key, true, "", false, Optional.empty(), 0, createRevision, createRevision);
     }
 
+    /** The directory that a marker stands for. */
+    static TreeEntry marked(KeyNode marker) {
+        return new TreeEntry(marker.key(), true, "", false, Optional.empty(), 0, marker.modRevision(), 0);
+    }
+
     /** Whether it has a lease whose TTL was not read. */
     boolean hasUnknownTtl() {
         return lease != 0 && expiration.isEmpty();
     }
 
     /** The same with what was loaded for its row. */
-    TreeEntry with(String preview, Optional<Instant> end) {
-        return new TreeEntry(key, isDirectory, preview, lacksValue, end, lease, modRevision, createRevision);
+    TreeEntry with(String preview, long leaseId, Optional<Instant> end) {
+        return new TreeEntry(key, isDirectory, preview, lacksValue, end, leaseId, modRevision, createRevision);
     }
 
     /** A directory as the API tells it; its time to live is that of when it is asked for. */

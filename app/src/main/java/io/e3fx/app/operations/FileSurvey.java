@@ -107,7 +107,7 @@ public final class FileSurvey {
             leftOut.add(key.bytes().text().substring(1));
             return;
         }
-        nodes.add(node(key, Optional.empty()));
+        nodes.add(KeyNode.directory(key));
         try (Stream<Path> inside = Files.list(file)) {
             for (Path child : inside.limit(limits.maxFiles() + 1L).sorted().toList()) {
                 add(child, key.child(child.getFileName().toString()), depth + 1, nodes);

@@ -6,6 +6,7 @@ import io.e3fx.app.changes.Job;
 import io.e3fx.app.changes.Journal.Direction;
 import io.e3fx.app.changes.JournaledKeys;
 import io.e3fx.app.changes.JournaledKeys.Together;
+import io.e3fx.app.changes.KeyTally;
 import io.e3fx.app.changes.TaskLabel;
 import io.e3fx.app.changes.TaskLabel.Activity;
 import io.e3fx.app.changes.TaskReport;
@@ -147,6 +148,13 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
                         Key first = all.getFirst().key();
                         run(
                                 new TaskLabel(Activity.DELETE, all.size() == 1 ? first.toString() : first + ", \u2026"),
+                                all.stream()
+                                        .map(node -> KeyTally.of(
+                                                node.isDirectory()
+                                                        ? KeyTally.Effect.DELETE_TREE
+                                                        : KeyTally.Effect.DELETE,
+                                                1))
+                                        .reduce(KeyTally.NONE, KeyTally::and),
                                 together -> new DeletionRun(together, all, revision, LIMITS),
                                 () -> cluster.keys().reveal(first.parent()));
                     }
@@ -202,9 +210,9 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
     }
 
     /** Does work on many keys as a task, of which all that it changes is one entry of the journal. */
-    public void run(TaskLabel label, Function<KeyAccess, Job> work, Runnable whenAllDone) {
+    public void run(TaskLabel label, KeyTally planned, Function<KeyAccess, Job> work, Runnable whenAllDone) {
         if (page.safeguard().mayWrite()) {
-            page.safeguard().sure(texts.task(label), () -> start(label, work, whenAllDone));
+            page.safeguard().sure(texts.confirmation(label, planned), () -> start(label, work, whenAllDone));
         }
     }
 
@@ -304,7 +312,9 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
         Key first = paths.getFirst();
         TaskLabel label = new TaskLabel(Activity.TTL, paths.size() == 1 ? first.toString() : first + ", \u2026");
         Function<KeyAccess, Job> work = keys -> new TtlRun(keys, paths, change, notice, LIMITS, context.clock());
-        page.safeguard().beforeDetaching(paths, () -> run(label, work, () -> {}));
+        page.safeguard()
+                .beforeDetaching(
+                        paths, () -> run(label, KeyTally.of(KeyTally.Effect.UPDATE, paths.size()), work, () -> {}));
     }
 
     private void write() {
@@ -370,6 +380,7 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
                         host.window(),
                         question,
                         connection(),
+                        cluster::isDirectory,
                         survey,
                         context,
                         (plan, onExisting) -> start(question, plan, onExisting))
@@ -385,6 +396,7 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
                         + (question.isOne() ? target : target.parent()));
         run(
                 label,
+                plan.tally(onExisting),
                 keys -> new TransferRun(keys, plan, onExisting, LIMITS, context.clock()),
                 () -> cluster.keys().reveal(target));
     }

@@ -47,9 +47,9 @@ final class PlanPane extends VBox {
                 getChildren().add(button);
             }
         }
-        String leases = LeaseWarnings.of(plan, texts);
-        if (!leases.isEmpty()) {
-            getChildren().add(sentence(leases));
+        String warnings = PlanWarnings.of(plan, texts);
+        if (!warnings.isEmpty()) {
+            getChildren().add(sentence(warnings));
         }
         int blocked = plan.count(Place.BLOCKED);
         if (blocked > 0) {
@@ -70,6 +70,11 @@ final class PlanPane extends VBox {
                                     ? "plan.hidden.move"
                                     : "plan.hidden.copy")));
         }
+    }
+
+    /** Runs the action now, and whenever {@link #onExisting} changes. */
+    void onChoice(Runnable action) {
+        var _ = choices.selectedToggleProperty().subscribe(_ -> action.run());
     }
 
     TransferPlan plan() {
@@ -95,7 +100,7 @@ final class PlanPane extends VBox {
             String remark = switch (item.place()) {
                 case FREE -> "";
                 case MERGED, SAME, TAKEN -> "   " + texts.get("plan.is." + item.place());
-                case BLOCKED -> "   " + ChangeTexts.inTheWay(item.existing().orElseThrow(), texts);
+                case BLOCKED -> "   " + ChangeTexts.blocked(item.obstacle().orElseThrow(), texts);
             };
             setText(item.target() + remark);
             setGraphic(new IconView(

@@ -2,11 +2,13 @@ package io.e3fx.app.operations;
 
 import io.e3fx.app.session.KeyspaceSession;
 import io.e3fx.launcher.client.Key;
+import io.e3fx.launcher.client.KeyRange;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * What a person wants moved or copied, and where to. Immutable.
@@ -43,9 +45,17 @@ public record Transfer(Kind kind, List<Route> routes) {
         Key place(Key key) {
             return key.moved(source, target);
         }
+
+        /** Whether a key at or below the target may be the copy of a key in these ranges of the source. */
+        public boolean mayComeFrom(Key key, List<KeyRange> ranges) {
+            Key origin = key.moved(target, source);
+            // These mappings give several source keys the same target.
+            boolean isAmbiguous = source.isRoot() != target.isRoot() || source.separator() != target.separator();
+            return ranges.stream().anyMatch(range -> isAmbiguous || range.contains(origin));
+        }
     }
 
-    /** Why a transfer can not be. */
+    /** Why a transfer is impossible. */
     public enum Fault {
         /** The root can be neither moved nor replaced. */
         ROOT,
@@ -90,18 +100,18 @@ public record Transfer(Kind kind, List<Route> routes) {
         return kept;
     }
 
-    /** Why this can not be, if it can not. */
-    public Optional<Fault> fault() {
+    /** Why this is impossible. A key that is not a directory can go below its own name. */
+    public Optional<Fault> fault(Predicate<Key> isDirectory) {
         Set<Key> targets = new HashSet<>();
         for (Route route : routes) {
             if (route.source().isRoot() || route.target().isRoot()) {
                 return Optional.of(Fault.ROOT);
             }
             boolean isOneStore = kind != Kind.TAKE_OVER && kind != Kind.FROM_SNAPSHOT;
-            if (isOneStore && route.source().equals(route.target())) {
+            if (isOneStore && route.source().bytes().equals(route.target().bytes())) {
                 return Optional.of(Fault.SAME_PLACE);
             }
-            if (isOneStore && route.target().isAtOrBelow(route.source())) {
+            if (isOneStore && route.target().isAtOrBelow(route.source()) && isDirectory.test(route.source())) {
                 return Optional.of(Fault.INTO_ITSELF);
             }
             if (!targets.add(route.target())) {

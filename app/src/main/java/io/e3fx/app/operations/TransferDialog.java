@@ -1,10 +1,11 @@
 package io.e3fx.app.operations;
 
+import io.e3fx.app.changes.KeyTally;
+import io.e3fx.app.changes.KeyTally.Effect;
 import io.e3fx.app.changes.TaskLabel.Activity;
 import io.e3fx.app.fx.Nodes;
 import io.e3fx.app.fx.RequestDialog;
 import io.e3fx.app.fx.Texts;
-import io.e3fx.app.operations.TransferPlan.Place;
 import io.e3fx.app.page.PageContext;
 import io.e3fx.app.session.ClusterAccess;
 import io.e3fx.icons.Icon;
@@ -15,6 +16,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntConsumer;
+import java.util.function.Predicate;
 import javafx.scene.Node;
 import javafx.scene.control.CheckBox;
 import javafx.scene.control.Label;
@@ -83,6 +85,7 @@ final class TransferDialog extends RequestDialog {
 
     private final Question question;
     private final ClusterAccess there;
+    private final Predicate<Key> isDirectory;
     private final Survey survey;
     private final BiConsumer<TransferPlan, OnExisting> start;
     private final PageContext context;
@@ -102,6 +105,7 @@ final class TransferDialog extends RequestDialog {
             Window owner,
             Question question,
             ClusterAccess there,
+            Predicate<Key> isDirectory,
             Survey survey,
             PageContext context,
             BiConsumer<TransferPlan, OnExisting> start) {
@@ -113,6 +117,7 @@ final class TransferDialog extends RequestDialog {
                 context.texts().get("cancel"));
         this.question = question;
         this.there = there;
+        this.isDirectory = isDirectory;
         this.survey = survey;
         this.context = context;
         this.start = start;
@@ -139,7 +144,8 @@ final class TransferDialog extends RequestDialog {
         return switch (question.activity()) {
             case MOVE -> texts.get("transfer.move.title", count);
             case FILES -> texts.get("transfer.files.title", count);
-            case COPY, WRITE, REQUEST, DELETE, TTL, RESTORE, UNDO, REDO -> texts.get("transfer.copy.title", count);
+            case COPY, COMPARE, WRITE, REQUEST, DELETE, TTL, RESTORE, UNDO, REDO ->
+                texts.get("transfer.copy.title", count);
         };
     }
 
@@ -192,7 +198,7 @@ final class TransferDialog extends RequestDialog {
             return;
         }
         Transfer transfer = question.transfer(place.getText(), there);
-        Optional<Transfer.Fault> fault = transfer.fault();
+        Optional<Transfer.Fault> fault = transfer.fault(isDirectory);
         if (fault.isPresent()) {
             refuse(text("transfer.fault." + fault.get()));
             return;
@@ -250,11 +256,18 @@ final class TransferDialog extends RequestDialog {
             allTheSame.setId("transfer-lost");
             shown.getChildren().add(allTheSame);
         }
-        int free = plan.keyCount() - plan.count(Place.BLOCKED) - plan.count(Place.SAME);
-        action().setText(context.texts()
-                .get(question.isMove() ? "transfer.move.action" : "transfer.copy.action", Math.max(0, free)));
+        pane.onChoice(() -> action().setText(actionText(plan.tally(pane.onExisting()))));
         fit();
         action().requestFocus();
+    }
+
+    private String actionText(KeyTally tally) {
+        if (tally.count(Effect.DIRECTORY) > 0) {
+            return tally.planned(context.texts());
+        }
+        return question.isMove()
+                ? context.texts().get("transfer.move.action", tally.count(Effect.MOVE))
+                : context.texts().get("transfer.copy.action", tally.count(Effect.CREATE) + tally.count(Effect.UPDATE));
     }
 
     private String text(String name) {

@@ -1,14 +1,18 @@
 package io.e3fx.app.operations;
 
+import io.e3fx.app.changes.KeyTally;
+import io.e3fx.app.changes.KeyTally.Effect;
+import io.e3fx.app.changes.TaskFailure.Blocked;
 import io.e3fx.app.session.LostBytes;
 import io.e3fx.app.session.Subtree;
+import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
+import io.e3fx.launcher.client.KeyRange;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -21,9 +25,19 @@ import java.util.stream.Stream;
  * @param readAt when it was read, for times to live
  * @param leftOut skipped files: too large, binary, unreadable, or metadata such as {@code .git}
  * @param liveLeases the leases of a snapshot's keys that exist at the target
+ * @param unreadable what the plan could not see
  */
 public record TransferPlan(
-        Transfer.Kind kind, List<Item> items, Instant readAt, List<String> leftOut, Set<Long> liveLeases) {
+        Transfer.Kind kind,
+        List<Item> items,
+        Instant readAt,
+        List<String> leftOut,
+        Set<Long> liveLeases,
+        Unreadable unreadable) {
+    /** The ranges that the users of the two sides may not read. Nothing is planned from them. */
+    public record Unreadable(List<KeyRange> source, List<KeyRange> target) {
+        static final Unreadable NONE = new Unreadable(List.of(), List.of());
+    }
 
     /** What is at a place where something shall be made. */
     public enum Place {
@@ -35,7 +49,7 @@ public record TransferPlan(
         SAME,
         /** A key: the person decides. */
         TAKEN,
-        /** A key where a directory shall be or the reverse, here or above: it can not be made. */
+        /** It cannot be written; see {@link Item#obstacle}. */
         BLOCKED
     }
 
@@ -45,10 +59,16 @@ public record TransferPlan(
      * @param source as it was read
      * @param target its new path
      * @param place what is there
-     * @param existing the key that is there, as it was read, of one that is taken; what stands in the way, here or above,
-     *     of one that is blocked
+     * @param existing the key that is there, if the place is taken
+     * @param obstacle why it is blocked
      */
-    public record Item(KeyNode source, Key target, Place place, Optional<KeyNode> existing) {}
+    public record Item(
+            KeyNode source, Key target, Place place, Optional<KeyNode> existing, Optional<Blocked> obstacle) {
+        /** An item that is not blocked. */
+        public Item(KeyNode source, Key target, Place place, Optional<KeyNode> existing) {
+            this(source, target, place, existing, Optional.empty());
+        }
+    }
 
     public TransferPlan {
         items = List.copyOf(items);
@@ -58,63 +78,68 @@ public record TransferPlan(
 
     /** A plan that has not looked for leases. */
     public TransferPlan(Transfer.Kind kind, List<Item> items, Instant readAt, List<String> leftOut) {
-        this(kind, items, readAt, leftOut, Set.of());
+        this(kind, items, readAt, leftOut, Set.of(), Unreadable.NONE);
     }
 
     TransferPlan withLiveLeases(Set<Long> leases) {
-        return new TransferPlan(kind, items, readAt, leftOut, leases);
+        return new TransferPlan(kind, items, readAt, leftOut, leases, unreadable);
     }
 
     TransferPlan withLeftOut(List<String> files) {
-        return new TransferPlan(kind, items, readAt, files, liveLeases);
+        return new TransferPlan(kind, items, readAt, files, liveLeases, unreadable);
+    }
+
+    /** The same plan with other ranges that it could not see at the destination. */
+    public TransferPlan withUnreadableTargets(List<KeyRange> ranges) {
+        return new TransferPlan(kind, items, readAt, leftOut, liveLeases, new Unreadable(unreadable.source(), ranges));
     }
 
     /**
      * Compares what shall be made with what is there.
      *
      * @param sources what was read, in the order of the transfer's routes
-     * @param existing what is at the targets, by path
      */
-    static TransferPlan of(Transfer transfer, List<Subtree> sources, Map<Key, KeyNode> existing, Instant readAt) {
+    static TransferPlan of(Transfer transfer, List<Subtree> sources, Destination destination, Instant readAt) {
         List<Item> items = new ArrayList<>();
+        Set<Bytes> written = new HashSet<>();
         for (int i = 0; i < sources.size(); i++) {
-            Transfer.Route route = transfer.routes().get(i);
             for (KeyNode node : sources.get(i).nodes()) {
-                Key target = route.place(node.key());
-                Optional<KeyNode> there = Optional.ofNullable(existing.get(target));
+                Key target = transfer.routes().get(i).place(node.key());
+                Optional<Blocked> obstacle = destination.obstacle(node, target);
+                if (obstacle.isEmpty() && !node.isDirectory() && !written.add(target.bytes())) {
+                    obstacle = Optional.of(new Blocked(target, Blocked.Reason.DUPLICATE));
+                }
                 items.add(
-                        transfer.kind() != Transfer.Kind.MOVE && isSame(node, there, transfer.kind())
-                                ? new Item(node, target, Place.SAME, Optional.empty())
-                                : item(node, target, existing));
+                        obstacle.isPresent()
+                                ? new Item(node, target, Place.BLOCKED, Optional.empty(), obstacle)
+                                : item(node, target, destination.at(target), transfer.kind()));
             }
         }
-        return new TransferPlan(transfer.kind(), items, readAt, List.of());
+        Unreadable unreadable = new Unreadable(
+                sources.stream().flatMap(source -> source.unreadable().stream()).toList(),
+                destination instanceof Destination.V3 v3 ? v3.unreadable() : List.of());
+        return new TransferPlan(transfer.kind(), items, readAt, List.of(), Set.of(), unreadable);
     }
 
-    private static Item item(KeyNode source, Key target, Map<Key, KeyNode> existing) {
-        Optional<KeyNode> there = Optional.ofNullable(existing.get(target));
-        Optional<KeyNode> obstacle = target.ancestors().stream()
-                .map(existing::get)
-                .filter(above -> above != null && !above.isDirectory())
-                .findFirst()
-                .or(() -> there.filter(node -> node.isDirectory() != source.isDirectory()));
-        if (obstacle.isPresent()) {
-            return new Item(source, target, Place.BLOCKED, obstacle);
+    private static Item item(KeyNode source, Key target, Optional<KeyNode> there, Transfer.Kind kind) {
+        if (source.isDirectory()) {
+            return new Item(
+                    source,
+                    target,
+                    there.filter(KeyNode::isDirectory).isPresent() ? Place.MERGED : Place.FREE,
+                    Optional.empty());
         }
         if (there.isEmpty()) {
             return new Item(source, target, Place.FREE, there);
         }
-        return source.isDirectory()
-                ? new Item(source, target, Place.MERGED, Optional.empty())
+        return kind != Transfer.Kind.MOVE && isSame(source, there.get(), kind)
+                ? new Item(source, target, Place.SAME, Optional.empty())
                 : new Item(source, target, Place.TAKEN, there);
     }
 
-    private static boolean isSame(KeyNode source, Optional<KeyNode> there, Transfer.Kind kind) {
-        return !source.isDirectory()
-                && there.filter(node -> (!source.expires() && !node.expires()) || sharesLease(source, node, kind))
-                        .map(KeyNode::value)
-                        .filter(source.value()::equals)
-                        .isPresent();
+    private static boolean isSame(KeyNode source, KeyNode target, Transfer.Kind kind) {
+        return source.value().equals(target.value())
+                && ((!source.expires() && !target.expires()) || sharesLease(source, target, kind));
     }
 
     private static boolean sharesLease(KeyNode source, KeyNode target, Transfer.Kind kind) {
@@ -154,14 +179,33 @@ public record TransferPlan(
 
     /** The part of the plan that makes these keys, with the directories that they are in. */
     public TransferPlan only(Set<Key> targets) {
-        Set<Key> kept = new HashSet<>(targets);
-        targets.forEach(target -> kept.addAll(target.ancestors()));
-        return new TransferPlan(
-                kind,
-                items.stream().filter(item -> kept.contains(item.target())).toList(),
-                readAt,
-                leftOut,
-                liveLeases);
+        List<Item> possible =
+                items.stream().filter(item -> item.place() != Place.BLOCKED).toList();
+        Set<Key> directories = new HashSet<>();
+        possible.stream()
+                .filter(item -> !item.source().isDirectory() && targets.contains(item.target()))
+                .forEach(item -> directories.addAll(item.target().ancestors()));
+        List<Item> kept = possible.stream()
+                .filter(item -> (item.source().isDirectory() ? directories : targets).contains(item.target()))
+                .toList();
+        return new TransferPlan(kind, kept, readAt, leftOut, liveLeases, unreadable);
+    }
+
+    /** What it does if nobody has changed the keys. */
+    public KeyTally tally(OnExisting onExisting) {
+        if (onExisting == OnExisting.STOP && count(Place.TAKEN) > 0) {
+            return KeyTally.NONE;
+        }
+        int updated = onExisting == OnExisting.OVERWRITE ? count(Place.TAKEN) : 0;
+        int created = (int) items.stream()
+                .filter(item -> item.place() == Place.FREE && !item.source().isDirectory())
+                .count();
+        KeyTally keys = KeyTally.of(Effect.UPDATE, updated)
+                .and(
+                        kind == Transfer.Kind.MOVE
+                                ? KeyTally.of(Effect.MOVE, created + updated)
+                                : KeyTally.of(Effect.CREATE, created));
+        return keyCount() > 0 ? keys : KeyTally.of(Effect.DIRECTORY, count(Place.FREE));
     }
 
     /** How many keys. */

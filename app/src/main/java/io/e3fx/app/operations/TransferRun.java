@@ -111,9 +111,7 @@ public final class TransferRun implements Job {
         Key source = item.source().key();
         return switch (item.place()) {
             case SAME, MERGED -> Optional.empty();
-            case BLOCKED ->
-                Optional.of(
-                        new TaskFailure.InTheWay(item.target(), item.existing().orElseThrow()));
+            case BLOCKED -> Optional.of(item.obstacle().orElseThrow());
             case FREE, TAKEN -> {
                 if (item.place() == Place.TAKEN && onExisting != OnExisting.OVERWRITE) {
                     yield Optional.of(new TaskFailure.Exists(item.target()));

@@ -4,12 +4,15 @@ import io.e3fx.app.session.KeyAccess;
 import io.e3fx.app.session.Problem;
 import io.e3fx.app.session.ReadResult;
 import io.e3fx.app.session.Result.Done;
+import io.e3fx.app.session.Revisions;
 import io.e3fx.app.session.Subtree;
 import io.e3fx.app.session.SubtreeReader;
+import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.ErrorCode;
 import io.e3fx.launcher.client.EtcdError;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
+import io.e3fx.launcher.client.KeyRange;
 import io.e3fx.launcher.client.Listing;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -24,6 +27,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntConsumer;
+import java.util.stream.IntStream;
 
 /** Reads what a transfer would take and what is where it would go, and makes the plan. Immutable. */
 public final class TransferSurvey {
@@ -45,6 +49,12 @@ public final class TransferSurvey {
         /** It was told to end. */
         record Cancelled() implements Result {}
     }
+
+    /** etcd's default {@code --max-txn-ops}. */
+    private static final int BATCH_KEYS = 128;
+
+    /** The values that a plan replaces stay in memory with it. */
+    private static final long MAX_EXISTING_BYTES = 256L << 20;
 
     private final KeyAccess sources;
     private final KeyAccess keys;
@@ -110,13 +120,70 @@ public final class TransferSurvey {
      * @param began when reading began, for times to live
      */
     public Result planned(Transfer transfer, List<Subtree> sources, BooleanSupplier isCancelled, Instant began) {
+        try {
+            Optional<Revisions> revisions = keys.revisions();
+            return revisions.isPresent()
+                    ? plannedInV3(revisions.get(), transfer, sources, isCancelled, began)
+                    : plannedInV2(
+                            transfer,
+                            sources.stream().map(TransferSurvey::withoutMarkers).toList(),
+                            isCancelled,
+                            began);
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            return new Result.Cancelled();
+        }
+    }
+
+    /** Reads only the targets themselves, however many other keys their directories have. */
+    private Result plannedInV3(
+            Revisions revisions, Transfer transfer, List<Subtree> sources, BooleanSupplier isCancelled, Instant began)
+            throws InterruptedException {
+        List<Key> targets = IntStream.range(0, sources.size())
+                .boxed()
+                .flatMap(i -> sources.get(i).nodes().stream()
+                        .filter(node -> !node.isDirectory())
+                        .map(node -> transfer.routes().get(i).place(node.key())))
+                .toList();
+        Map<Bytes, KeyNode> existing = new HashMap<>();
+        long bytes = 0;
+        for (int from = 0; from < targets.size(); from += BATCH_KEYS) {
+            if (isCancelled.getAsBoolean()) {
+                return new Result.Cancelled();
+            }
+            var read = keys.readAll(targets.subList(from, Math.min(targets.size(), from + BATCH_KEYS)));
+            if (!(read instanceof Done<List<KeyNode>>(var nodes))) {
+                return failed(read);
+            }
+            nodes.forEach(node -> existing.put(node.key().bytes(), node));
+            bytes += nodes.stream().mapToLong(Subtree::valueBytes).sum();
+            if (bytes > MAX_EXISTING_BYTES) {
+                return new Result.TooLarge(existing.size());
+            }
+        }
+        var ranges = revisions.unreadable();
+        if (!(ranges instanceof Done<List<KeyRange>>(var unreadable))) {
+            return failed(ranges);
+        }
+        Destination destination = new Destination.V3(
+                existing,
+                unreadable.stream()
+                        .filter(range -> targets.stream().anyMatch(range::contains))
+                        .toList());
+        TransferPlan plan = TransferPlan.of(transfer, sources, destination, began);
+        return plan.kind() == Transfer.Kind.FROM_SNAPSHOT
+                ? withLiveLeases(revisions, plan, isCancelled)
+                : new Result.Planned(plan);
+    }
+
+    private Result plannedInV2(Transfer transfer, List<Subtree> sources, BooleanSupplier isCancelled, Instant began) {
         Set<Key> targets = new HashSet<>();
         Set<Key> directories = new HashSet<>();
         Deque<Key> unread = new ArrayDeque<>();
         Map<Key, KeyNode> existing = new HashMap<>();
         for (int i = 0; i < sources.size(); i++) {
             Transfer.Route route = transfer.routes().get(i);
-            if (sources.get(i).directoryCount() < 2 || !readInPages(route.target(), existing, isCancelled)) {
+            if (Destination.V2.isValid(route.target())) {
                 unread.add(route.target());
             }
             for (KeyNode node : sources.get(i).nodes()) {
@@ -156,47 +223,40 @@ public final class TransferSurvey {
                 }
             }
         }
-        TransferPlan plan = TransferPlan.of(transfer, sources, existing, began);
-        return plan.kind() == Transfer.Kind.FROM_SNAPSHOT
-                ? withLiveLeases(plan, isCancelled)
-                : new Result.Planned(plan);
+        return new Result.Planned(TransferPlan.of(transfer, sources, new Destination.V2(existing), began));
     }
 
-    /**
-     * Asks for one lease at a time. One that the user may not read counts as gone, and so does one in its last second, which is how
-     * the client reports a missing lease.
-     */
-    private Result withLiveLeases(TransferPlan plan, BooleanSupplier isCancelled) {
+    /** v2 has real directories in place of the keys that mark them. */
+    private static Subtree withoutMarkers(Subtree source) {
+        return new Subtree(
+                source.nodes().stream()
+                        .filter(node -> !(node.isDirectoryMarker() && node.key().isOwn()))
+                        .map(node -> node.isDirectoryMarker() ? KeyNode.directory(node.key()) : node)
+                        .toList(),
+                source.unreadable());
+    }
+
+    /** Asks for one lease at a time. */
+    private static Result withLiveLeases(Revisions revisions, TransferPlan plan, BooleanSupplier isCancelled)
+            throws InterruptedException {
         Set<Long> live = new HashSet<>();
-        try {
-            for (long lease : plan.writtenLeases().distinct().toList()) {
-                if (isCancelled.getAsBoolean()) {
-                    return new Result.Cancelled();
-                }
-                switch (keys.leaseExpiration(lease)) {
-                    case Done<Optional<Instant>>(var end) ->
-                        end.filter(clock.instant().plusSeconds(1)::isBefore).ifPresent(_ -> live.add(lease));
-                    case io.e3fx.app.session.Result.Failed<Optional<Instant>>(var problem) -> {
-                        return new Result.Failed(problem);
-                    }
-                }
+        for (long lease : plan.writtenLeases().distinct().toList()) {
+            if (isCancelled.getAsBoolean()) {
+                return new Result.Cancelled();
             }
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-            return new Result.Cancelled();
+            var read = revisions.hasLease(lease);
+            if (!(read instanceof Done<Boolean>(var exists))) {
+                return failed(read);
+            }
+            if (exists) {
+                live.add(lease);
+            }
         }
         return new Result.Planned(plan.withLiveLeases(live));
     }
 
-    /** Reads a v3 target at once, unless it is larger than a plan. Returns whether it did. */
-    private boolean readInPages(Key target, Map<Key, KeyNode> existing, BooleanSupplier isCancelled) {
-        if (keys.revisions().isPresent()
-                && new SubtreeReader(keys, limits.planned()).read(target, isCancelled, _ -> {})
-                        instanceof SubtreeReader.Result.Read(Subtree there)) {
-            there.nodes().forEach(node -> existing.put(node.key(), node));
-            return true;
-        }
-        return false;
+    private static Result failed(io.e3fx.app.session.Result<?> read) {
+        return new Result.Failed(((io.e3fx.app.session.Result.Failed<?>) read).problem());
     }
 
     /** Of a directory, which may be very large, the children where something shall go: no more than the plan has. */

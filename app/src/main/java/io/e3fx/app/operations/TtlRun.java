@@ -87,7 +87,11 @@ public final class TtlRun implements Job {
         // A task that ends while it reads has not come to know its other steps.
         boolean isCut = report.totalCount() < paths.size() && report.end() == TaskReport.End.COMPLETE;
         return new TaskReport(
-                report.doneCount(), paths.size(), report.failures(), isCut ? TaskReport.End.CANCELLED : report.end());
+                report.doneCount(),
+                paths.size(),
+                report.applied(),
+                report.failures(),
+                isCut ? TaskReport.End.CANCELLED : report.end());
     }
 
     private Optional<TaskFailure> obstacle(KeyNode node) {

@@ -60,9 +60,9 @@ record Query(Optional<TimedPattern> words, Place place, char separator, Filter f
     /** So much of a value stands before the words in it, when its line is long. */
     private static final int CHARACTERS_BEFORE = 30;
 
-    /** Whether values have to be read. */
+    /** Whether values have to be read. Since etcd 3.7, a listing without them also lacks the leases. */
     boolean wantsValues() {
-        return filter.leastBytes() > 0 || (words.isPresent() && place != Place.NAMES);
+        return wantsTime() || filter.leastBytes() > 0 || (words.isPresent() && place != Place.NAMES);
     }
 
     /** Whether it has to be known how long keys have left. */

@@ -4,6 +4,7 @@ import io.e3fx.app.session.KeyScan;
 import io.e3fx.app.session.Problem;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
+import io.e3fx.launcher.client.KeyRange;
 import io.e3fx.launcher.client.Listing;
 import java.util.HashSet;
 import java.util.Set;
@@ -32,7 +33,7 @@ final class Search implements Listing {
         /**
          * All was looked at.
          *
-         * @param refusedCount how many directories the user may not see
+         * @param refusedCount how many v2 directories or v3 ranges the user may not read
          */
         record Done(int refusedCount) implements End {}
 
@@ -49,6 +50,7 @@ final class Search implements Listing {
     private final Query query;
     private final Consumer<? super News> listener;
     private final Set<Key> found = new HashSet<>();
+    private final Set<KeyRange> unreadable = new HashSet<>();
     private long lookedCount;
 
     Search(Query query, Consumer<? super News> listener) {
@@ -60,7 +62,7 @@ final class Search implements Listing {
     End run(KeyScan keys, Key directory) throws InterruptedException {
         try {
             return switch (keys.read(directory, this)) {
-                case KeyScan.Result.Done(int refusedCount) -> new End.Done(refusedCount);
+                case KeyScan.Result.Done(int refusedCount) -> new End.Done(refusedCount + unreadable.size());
                 case KeyScan.Result.Failed(Problem problem) -> new End.Failed(problem);
             };
         } catch (FullException _) {
@@ -90,6 +92,11 @@ final class Search implements Listing {
                 throw new FullException();
             }
         });
+    }
+
+    @Override
+    public void unreadable(KeyRange range) {
+        unreadable.add(range);
     }
 
     @Override

@@ -65,7 +65,7 @@ public final class KeyScan {
 
     private static Result readPages(SubtreeListing pages, Key directory, Listing listing) throws InterruptedException {
         try {
-            var _ = pages.listAll(directory, listing);
+            pages.listAll(directory, listing);
             return new Result.Done(0);
         } catch (EtcdException failure) {
             return new Result.Failed(Problem.of(failure));

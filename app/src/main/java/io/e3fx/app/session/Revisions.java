@@ -1,13 +1,17 @@
 package io.e3fx.app.session;
 
 import io.e3fx.launcher.client.Action;
+import io.e3fx.launcher.client.ErrorCode;
 import io.e3fx.launcher.client.Key;
+import io.e3fx.launcher.client.KeyRange;
 import io.e3fx.launcher.client.Listing;
+import io.e3fx.launcher.client.RefusedException;
 import io.e3fx.launcher.client.Retries;
 import io.e3fx.launcher.client.SubtreeListing;
 import io.e3fx.launcher.client.Transactional;
 import io.e3fx.launcher.client.Transactional.Changes;
 import io.e3fx.launcher.client.http.RawRequest;
+import java.util.List;
 
 /** The reads that only a keyspace with revisions and transactions has. They block. Thread-safe. */
 public final class Revisions {
@@ -22,9 +26,29 @@ public final class Revisions {
         this.retries = retries;
     }
 
-    /** Lists everything below a directory in pages, and returns whether there is anything. */
-    Result<Boolean> listAll(Key directory, Listing listing) throws InterruptedException {
-        return Result.of(() -> retries.read(() -> pages.listAll(directory, listing)));
+    /** Lists a key, or a directory with all its keys, in pages, and returns whether there is anything. */
+    Result<Boolean> listWhole(Key path, Listing listing) throws InterruptedException {
+        return Result.of(() -> retries.read(() -> {
+            try {
+                pages.listWhole(path, listing);
+                return true;
+            } catch (RefusedException rejected) {
+                if (rejected.error().is(ErrorCode.KEY_NOT_FOUND)) {
+                    return false;
+                }
+                throw rejected;
+            }
+        }));
+    }
+
+    /** The ranges that the user may not read. */
+    public Result<List<KeyRange>> unreadable() throws InterruptedException {
+        return Result.of(() -> retries.read(pages::unreadable));
+    }
+
+    /** Whether a lease exists. */
+    public Result<Boolean> hasLease(long lease) throws InterruptedException {
+        return Result.of(() -> retries.read(() -> transactions.hasLease(lease)));
     }
 
     /** The keys that a directory delete removed at this revision. */

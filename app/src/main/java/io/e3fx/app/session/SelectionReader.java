@@ -4,6 +4,7 @@ import io.e3fx.launcher.client.ErrorCode;
 import io.e3fx.launcher.client.EtcdError;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
+import io.e3fx.launcher.client.KeyRange;
 import io.e3fx.launcher.client.Listing;
 import io.e3fx.launcher.client.SubtreeListing;
 import java.util.ArrayDeque;
@@ -14,7 +15,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 
-/** Streams keys, and directories with all below them, and fails if any part cannot be read. Thread-safe. */
+/** Streams keys, and directories with all below them, and reports what the user may not read. Thread-safe. */
 public final class SelectionReader {
 
     /** Receives the keys on the reading thread. An exception ends the reading and is rethrown. */
@@ -24,6 +25,9 @@ public final class SelectionReader {
 
         /** A directory; those that are only a view of a prefix are omitted. */
         void directory(KeyNode node, boolean isEmpty);
+
+        /** A range that the user may not read. */
+        void unreadable(KeyRange range);
 
         /** Sets the position to which {@link #reset} returns. */
         void mark();
@@ -125,11 +129,14 @@ public final class SelectionReader {
             isEmpty = false;
             if (!child.isDirectory()) {
                 sink.key(child);
-            } else if (hasRevisions()) {
-                sink.directory(child, true);
             } else {
                 directories.add(child.key());
             }
+        }
+
+        @Override
+        public void unreadable(KeyRange range) {
+            sink.unreadable(range);
         }
 
         @Override

@@ -1,6 +1,7 @@
 package io.e3fx.app.session;
 
 import io.e3fx.launcher.client.KeyNode;
+import io.e3fx.launcher.client.KeyRange;
 import java.util.List;
 
 /**
@@ -8,11 +9,17 @@ import java.util.List;
  * it. Immutable.
  *
  * @param nodes directories before what is in them, all without their children; first the one that was asked for
+ * @param unreadable the parts of it that the user may not read; keys may exist there
  */
-public record Subtree(List<KeyNode> nodes) {
-
+public record Subtree(List<KeyNode> nodes, List<KeyRange> unreadable) {
     public Subtree {
         nodes = List.copyOf(nodes);
+        unreadable = List.copyOf(unreadable);
+    }
+
+    /** A subtree that was read whole. */
+    public Subtree(List<KeyNode> nodes) {
+        this(nodes, List.of());
     }
 
     /** How many keys. */

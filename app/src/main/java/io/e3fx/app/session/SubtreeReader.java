@@ -2,12 +2,12 @@ package io.e3fx.app.session;
 
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
+import io.e3fx.launcher.client.KeyRange;
 import io.e3fx.launcher.client.Listing;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntConsumer;
 
@@ -70,43 +70,35 @@ public final class SubtreeReader {
      */
     public Result read(Key path, BooleanSupplier isCancelled, IntConsumer progress) {
         return keys.revisions()
-                .filter(_ -> !path.isOwn())
-                .flatMap(revisions -> readPages(revisions, path, isCancelled, progress))
+                .map(revisions -> readPages(revisions, path, isCancelled, progress))
                 .orElseGet(() -> readDirectories(path, isCancelled, progress));
     }
 
-    /** Absent if nothing is below the path, which may then be a key. */
-    private Optional<Result> readPages(
-            Revisions revisions, Key path, BooleanSupplier isCancelled, IntConsumer progress) {
-        Inside inside = new Inside(isCancelled, progress, 1, 0);
-        List<KeyNode> nodes = new ArrayList<>(List.of(
-                new KeyNode(path, Optional.empty(), true, Optional.empty(), Optional.empty(), List.of(), 0, 0)));
+    private Result readPages(Revisions revisions, Key path, BooleanSupplier isCancelled, IntConsumer progress) {
+        Inside inside = new Inside(isCancelled, progress, 0, 0);
         try {
-            if (revisions.listAll(path, inside) instanceof io.e3fx.app.session.Result.Failed(Problem problem)) {
-                return Optional.of(new Result.Failed(problem));
-            }
-            if (inside.children.isEmpty()) {
-                return Optional.empty();
-            }
-            ReadResult own = path.isRoot() ? new ReadResult.Missing(0) : keys.read(path.own());
-            if (own instanceof ReadResult.Failed(Problem problem)) {
-                return Optional.of(new Result.Failed(problem));
-            }
-            if (own instanceof ReadResult.Found(KeyNode key, var _) && !key.isDirectory()) {
-                inside.child(key);
+            switch (revisions.listWhole(path, inside)) {
+                case io.e3fx.app.session.Result.Failed(Problem problem) -> {
+                    return new Result.Failed(problem);
+                }
+                case io.e3fx.app.session.Result.Done(Boolean exists)
+                when !exists -> {
+                    return new Result.Missing();
+                }
+                case io.e3fx.app.session.Result.Done<Boolean> _ -> {}
             }
         } catch (Enough _) {
-            return Optional.of(
-                    isCancelled.getAsBoolean()
-                            ? new Result.Cancelled()
-                            : new Result.TooLarge(1 + inside.children.size()));
+            return isCancelled.getAsBoolean() ? new Result.Cancelled() : new Result.TooLarge(inside.children.size());
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
-            return Optional.of(new Result.Cancelled());
+            return new Result.Cancelled();
         }
-        nodes.addAll(inside.children);
+        List<KeyNode> nodes = inside.children;
+        if (nodes.isEmpty() || !nodes.getFirst().key().equals(path)) {
+            nodes.addFirst(KeyNode.directory(path));
+        }
         progress.accept(nodes.size());
-        return Optional.of(new Result.Read(new Subtree(nodes)));
+        return new Result.Read(new Subtree(nodes, inside.unreadable));
     }
 
     private Result readDirectories(Key path, BooleanSupplier isCancelled, IntConsumer progress) {
@@ -176,6 +168,7 @@ public final class SubtreeReader {
         private final int nodesBefore;
         private final long bytesBefore;
         private final List<KeyNode> children = new ArrayList<>();
+        private final List<KeyRange> unreadable = new ArrayList<>();
         private long bytes;
 
         Inside(BooleanSupplier isCancelled, IntConsumer progress, int nodesBefore, long bytesBefore) {
@@ -188,7 +181,13 @@ public final class SubtreeReader {
         @Override
         public void begin() {
             children.clear();
+            unreadable.clear();
             bytes = 0;
+        }
+
+        @Override
+        public void unreadable(KeyRange range) {
+            unreadable.add(range);
         }
 
         @Override

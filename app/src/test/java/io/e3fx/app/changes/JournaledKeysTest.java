@@ -373,7 +373,9 @@ class JournaledKeysTest {
             @Override
             public void progress(int doneCount, int totalCount) {}
         });
-        assertThat(report).isEqualTo(new TaskReport(1, 2, List.of(), TaskReport.End.CANCELLED));
+        assertThat(report)
+                .isEqualTo(new TaskReport(
+                        1, 2, KeyTally.of(KeyTally.Effect.DELETE, 1), List.of(), TaskReport.End.CANCELLED));
         assertThat(cluster.paths()).containsExactly("/a");
     }
 

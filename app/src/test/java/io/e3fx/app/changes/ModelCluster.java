@@ -5,11 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.json.JsonObject;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Base64;
 import java.util.HashSet;
 import java.util.List;
@@ -33,9 +36,43 @@ final class ModelCluster implements AutoCloseable {
     private final HttpClient http =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private final String url;
+    private String token = "";
 
     ModelCluster(String url) {
         this.url = url;
+    }
+
+    /** Enables auth, and continues as root. Each user's password is their name. */
+    void enableAuth() {
+        addUser("root");
+        call("auth/enable", "{}");
+        token = (String) call("auth/authenticate", "{\"name\":\"root\",\"password\":\"root\"}")
+                .fields()
+                .get("token");
+    }
+
+    /** Adds a user with a role of the same name. */
+    void addUser(String name) {
+        call("auth/user/add", "{\"name\":\"%s\",\"password\":\"%1$s\"}".formatted(name));
+        call("auth/role/add", "{\"name\":\"%s\"}".formatted(name));
+        call("auth/user/grant", "{\"user\":\"%s\",\"role\":\"%1$s\"}".formatted(name));
+    }
+
+    void permit(String role, String from, String end) {
+        call(
+                "auth/role/grant",
+                "{\"name\":\"%s\",\"perm\":{\"permType\":\"READWRITE\",\"key\":\"%s\",\"range_end\":\"%s\"}}"
+                        .formatted(role, encode(from), encode(end)));
+    }
+
+    /** Writes the file that {@code etcdctl snapshot save} would. */
+    void saveBackup(Path file) throws IOException {
+        try (OutputStream out = Files.newOutputStream(file)) {
+            for (String line : send("maintenance/snapshot", "{}").lines().toList()) {
+                JsonObject chunk = (JsonObject) JsonObject.parse(line).fields().get("result");
+                out.write(Base64.getDecoder().decode((String) chunk.fields().get("blob")));
+            }
+        }
     }
 
     long revision() {
@@ -94,15 +131,22 @@ final class ModelCluster implements AutoCloseable {
 
     private JsonObject call(String method, String body) {
         try {
+            return JsonObject.parse(send(method, body));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private String send(String method, String body) throws IOException {
+        HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(url + "/v3/" + method));
+        try {
             HttpResponse<String> response = http.send(
-                    HttpRequest.newBuilder(URI.create(url + "/v3/" + method))
+                    (token.isEmpty() ? request : request.header("Authorization", token))
                             .POST(HttpRequest.BodyPublishers.ofString(body))
                             .build(),
                     HttpResponse.BodyHandlers.ofString());
             assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
-            return JsonObject.parse(response.body().strip());
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
+            return response.body().strip();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IllegalStateException(e);

@@ -1,6 +1,7 @@
 package io.e3fx.app.changes;
 
 import io.e3fx.app.CuttableProxy;
+import java.util.regex.Pattern;
 
 /** Injects one network fault into an operation, and lets the other client write at the worst moment. Thread-safe. */
 final class ModelFaults {
@@ -15,6 +16,13 @@ final class ModelFaults {
         DELAY_PAST_END
     }
 
+    /**
+     * The field TTL of a LeaseTimeToLiveResponse, before the granted TTL of the model's leases. It is set to 0: the app sees each
+     * of them in its last second, as it may with a short lease that is kept alive.
+     */
+    private static final Pattern REMAINING_TTL =
+            Pattern.compile("\\x18[\\x01-\\x7f](?=\\x20\\x%02x)".formatted(ModelRun.LEASE_SECONDS));
+
     private final CuttableProxy proxy;
     private Kind kind = Kind.NONE;
     private String marker = "";
@@ -28,6 +36,7 @@ final class ModelFaults {
         this.proxy = proxy;
         proxy.interceptRequests(this::request);
         proxy.dropResponseIf(this::response);
+        proxy.editResponses(bytes -> REMAINING_TTL.matcher(bytes).replaceAll("\u0018\u0000"));
     }
 
     /** Injects the fault into a request that contains the marker, after skipping some of them. */

@@ -6,7 +6,9 @@ import io.e3fx.app.changes.Journal.Direction;
 import io.e3fx.app.changes.ModelCluster.Entry;
 import io.e3fx.app.changes.ModelOracle.Edit;
 import io.e3fx.app.changes.ModelOracle.Verdict;
+import io.e3fx.app.changes.ModelPlans.User;
 import io.e3fx.app.changes.TaskLabel.Activity;
+import io.e3fx.app.exchange.DifferenceSurvey.Scope;
 import io.e3fx.app.operations.DeletionRun;
 import io.e3fx.app.operations.OnExisting;
 import io.e3fx.app.operations.OperationLimits;
@@ -17,19 +19,24 @@ import io.e3fx.app.operations.TransferSurvey;
 import io.e3fx.app.operations.TtlRun;
 import io.e3fx.app.session.GroupWrite;
 import io.e3fx.app.session.KeyAccess;
+import io.e3fx.app.session.KeyspaceSession;
 import io.e3fx.app.session.ReadResult;
 import io.e3fx.app.session.Result;
 import io.e3fx.app.session.Session;
+import io.e3fx.app.session.SnapshotSession;
 import io.e3fx.app.session.WriteResult;
 import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
 import io.e3fx.launcher.client.Ttl;
 import io.e3fx.launcher.client.Write;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -37,28 +44,23 @@ import java.util.OptionalLong;
 import java.util.Random;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** One seed of the model test: random operations and undos in a directory of its own. */
 final class ModelRun {
 
-    private static final int OPERATIONS = 20;
-    private static final long LEASE_SECONDS = 120;
+    private static final int OPERATIONS = 24;
+    static final long LEASE_SECONDS = 120;
     private static final List<String> DIRECTORIES = List.of("/a", "/b", "/c");
-    private static final List<String> NAMES = List.of("/1", "/2", "/3", "/4", "/sub/1", "/sub/2", "/sub/3");
+
+    /** Some are prefixes of others. */
+    private static final List<String> NAMES = List.of("", "/1", "/2", "/2/x", "/3", "/sub", "/sub/1", "/sub/2");
+
     private static final OperationLimits LIMITS = OperationLimits.defaults();
     private static final InstantSource CLOCK = InstantSource.system();
-
-    /**
-     * An operation after its preview.
-     *
-     * @param asked the groups of edits that the user has confirmed
-     * @param countsGroups false if a step of the report may be a whole directory
-     */
-    private record Operation(String name, List<List<Edit>> asked, boolean countsGroups, Function<KeyAccess, Job> job) {}
 
     /** The groups that a journal entry may have, and the revision of its preview. */
     private record Recorded(List<List<Edit>> groups, long revision) {}
@@ -66,6 +68,10 @@ final class ModelRun {
     private final Random random;
     private final String root;
     private final Session session;
+    private final User admin;
+    private final User restricted;
+    private final Path folder;
+    private final Set<Long> revokedLeases = new HashSet<>();
     private final ModelCluster cluster;
     private final ModelFaults faults;
     private final ModelOracle oracle;
@@ -76,16 +82,32 @@ final class ModelRun {
     private final List<String> log = new ArrayList<>();
     private int valueCount;
 
-    ModelRun(long seed, Session session, ModelCluster cluster, ModelFaults faults) {
+    /** A snapshot file, and the keys of the seed in it. */
+    private record Backup(SnapshotSession session, Map<String, Entry> keys) {}
+
+    /** The user of the second session gets permissions in this seed's directory. */
+    ModelRun(
+            long seed,
+            Session session,
+            Session restrictedSession,
+            ModelCluster cluster,
+            ModelFaults faults,
+            Path folder) {
         this.random = new Random(new SplittableRandom(seed).nextLong());
         this.root = "/seed" + seed;
         this.session = session;
         this.cluster = cluster;
         this.faults = faults;
         this.oracle = new ModelOracle(cluster, root);
-        JournalLimits limits = JournalLimits.defaults();
-        this.keys = new JournaledKeys(
-                session.keys(), new JournalKeeper(limits, () -> {}), limits, CLOCK, _ -> {}, new OwnWrites());
+        this.folder = folder;
+        this.admin = new User(session, _ -> true);
+        this.restricted =
+                new User(restrictedSession, key -> !key.startsWith(root + "/a/sub/") && !key.equals(root + "/c"));
+        this.keys = journaled(session, new JournalKeeper(JournalLimits.defaults(), () -> {}));
+    }
+
+    private static JournaledKeys journaled(KeyspaceSession of, JournalKeeper keeper) {
+        return new JournaledKeys(of.keys(), keeper, JournalLimits.defaults(), CLOCK, _ -> {}, new OwnWrites());
     }
 
     /** The operations so far, with their faults and reports. */
@@ -93,27 +115,87 @@ final class ModelRun {
         return log;
     }
 
-    void run() throws InterruptedException {
+    void run() throws InterruptedException, IOException {
+        String user = restricted.session().access().credentials().orElseThrow().user();
+        cluster.addUser(user);
+        cluster.permit(user, root, root + "/a/sub/");
+        cluster.permit(user, root + "/a/sub0", root + "/c");
+        cluster.permit(user, root + "/c/", root + "0");
         leases.addAll(List.of(cluster.grant(LEASE_SECONDS), cluster.grant(LEASE_SECONDS)));
+        Map.of(
+                        "/a/2",
+                        "same",
+                        "/b/2",
+                        "same",
+                        "/b/2/x",
+                        "below",
+                        "/a/sub/1",
+                        "unreadable",
+                        "/b/sub/1",
+                        "unreadable",
+                        "/c",
+                        KeyNode.DIRECTORY_MARKER.text(),
+                        "/c/2",
+                        "parent",
+                        "/c/2/x",
+                        "child")
+                .forEach((name, value) -> cluster.put(root + name, value, 0));
+        cluster.put(root + "/c/1", "leased", leases.getFirst());
+        Path file = folder.resolve("backup.db");
+        cluster.saveBackup(file);
+        try (SnapshotSession snapshot = SnapshotSession.open(file, '/', _ -> {})) {
+            Backup backup = new Backup(snapshot, cluster.snapshot(root, 0).keys());
+            runAwkwardCases(backup);
+            runRandomOperations(backup);
+        }
+        leases.forEach(cluster::revoke);
+    }
+
+    /** Cases that random operations reach only with some seeds. */
+    private void runAwkwardCases(Backup backup) throws IOException {
+        runUndisturbed(
+                plans(admin).compare(restricted, root + "/a", root + "/b").orElseThrow());
+        cluster.put(root + "/c/1", "overwritten", leases.getFirst());
+        cluster.delete(root + "/c");
+        cluster.delete(root + "/c/2/x");
+        runUndisturbed(plans(admin).restore(backup.session(), backup.keys(), root, revokedLeases));
+        runUndisturbed(plans(admin)
+                .importCsv(folder.resolve("keys.csv"), Map.of("2/x/y", "imported"), root + "/c", Scope.THERE));
+    }
+
+    private void runUndisturbed(ModelOperation operation) {
+        long revision = cluster.revision();
+        log.add(operation.name());
+        TaskReport report = operation.job().apply(session.keys()).run(new Unwatched());
+        Verdict verdict = oracle.judge(operation.asked(), revision, Set.of());
+        assertThat(verdict.left()).isEmpty();
+        checkReport(report, verdict, true);
+    }
+
+    private ModelPlans plans(User user) {
+        return new ModelPlans(user, cluster.snapshot(root, 0).keys());
+    }
+
+    private void runRandomOperations(Backup backup) throws InterruptedException, IOException {
         for (int i = 0; i < OPERATIONS; i++) {
             leases.forEach(cluster::keepAlive);
             while (cluster.snapshot(root, 0).keys().size() < 6) {
                 IntStream.range(0, 5).forEach(_ -> foreignPut(randomKey()).run());
             }
             if (random.nextInt(25) == 0) {
+                revokedLeases.add(leases.getFirst());
                 cluster.revoke(leases.set(0, cluster.grant(LEASE_SECONDS)));
                 foreignRevisions.add(cluster.put("/barrier", "", 0));
             }
             switch (random.nextInt(10)) {
                 case 0, 1, 2 -> take(Direction.UNDO);
                 case 3 -> take(Direction.REDO);
-                default -> operate();
+                default -> operate(backup);
             }
         }
-        leases.forEach(cluster::revoke);
     }
 
-    private void operate() throws InterruptedException {
+    private void operate(Backup backup) throws InterruptedException, IOException {
         long revision = cluster.revision();
         Map<String, Entry> shown = cluster.snapshot(root, revision).keys();
         if (shown.isEmpty()) {
@@ -121,15 +203,25 @@ final class ModelRun {
         }
         String key = pick(List.copyOf(shown.keySet()));
         String directory = key.substring(0, root.length() + 2);
-        Operation operation = switch (random.nextInt(8)) {
-            case 0, 1 -> transfer(Transfer.Kind.MOVE, directory, shown);
-            case 2 -> transfer(Transfer.Kind.COPY, directory, shown);
-            case 3 -> transfer(Transfer.Kind.MOVE, key, shown);
-            case 4, 5 -> delete(random.nextInt(4) > 0 ? directory : key, shown);
-            case 6 -> save(key, shown);
+        // The editor cannot open a directory marker.
+        int kind = random.nextInt(shown.get(key).value().equals(KeyNode.DIRECTORY_MARKER.text()) ? 11 : 13);
+        User user = kind < 5 ? pick(List.of(admin, restricted)) : admin;
+        ModelPlans plans = new ModelPlans(user, shown);
+        ModelOperation operation = switch (kind) {
+            case 0, 1 ->
+                plans.compare(pick(List.of(admin, restricted)), directory, otherDirectory(directory))
+                        .orElseGet(() -> restore(plans, backup));
+            case 2 -> importCsv(plans);
+            case 3, 4 -> restore(plans, backup);
+            case 5, 6 -> transfer(Transfer.Kind.MOVE, directory, otherDirectory(directory), shown);
+            case 7 -> transfer(Transfer.Kind.COPY, directory, otherDirectory(directory), shown);
+            case 8 -> transfer(Transfer.Kind.MOVE, key, otherKey(key, shown), shown);
+            case 9, 10 -> delete(random.nextInt(4) > 0 ? directory : key, shown);
+            case 11 -> save(key, shown);
             default -> setTtl(key, shown);
         };
-        JournaledKeys.Together together = keys.together(new TaskLabel(Activity.MOVE, operation.name()));
+        JournaledKeys.Together together =
+                journaled(user.session(), keys.keeper()).together(new TaskLabel(Activity.MOVE, operation.name()));
         Verdict verdict = execute(operation, together, revision);
         for (List<Edit> group : verdict.left()) {
             assertThat(group.stream().map(Edit::key))
@@ -153,7 +245,7 @@ final class ModelRun {
                         .map(edit -> direction == Direction.UNDO ? edit.inverse() : edit)
                         .toList())
                 .toList();
-        Operation operation = new Operation(
+        ModelOperation operation = new ModelOperation(
                 direction + " of " + entry.get().label().subject(),
                 asked,
                 true,
@@ -165,7 +257,7 @@ final class ModelRun {
     }
 
     /** Runs an operation beside a fault and the other client, and compares its report with the cluster. */
-    private Verdict execute(Operation operation, KeyAccess access, long previewRevision) {
+    private Verdict execute(ModelOperation operation, KeyAccess access, long previewRevision) {
         List<String> involved =
                 operation.asked().stream().flatMap(List::stream).map(Edit::key).toList();
         ModelFaults.Kind fault = pick(List.of(ModelFaults.Kind.values()));
@@ -176,7 +268,7 @@ final class ModelRun {
             foreignWrite(involved, true).run();
         }
         Runnable meanwhile = random.nextBoolean() ? foreignWrite(involved, mayDelete) : () -> {};
-        // A TTL task reads its keys first, and a write before that would be a different operation.
+        // A TTL task reads its key first, and a write before that would be a different operation.
         int skipped = operation.name().startsWith("TTL") ? 2 : Math.max(0, random.nextInt(6) - 3);
         faults.arm(fault, root, skipped, () -> {
             foreignRevisions.add(cluster.put("/barrier", "", 0));
@@ -215,11 +307,36 @@ final class ModelRun {
                 .noneMatch(key -> failed.contains(key) && !verdict.disturbed().contains(key));
     }
 
-    private Operation transfer(Transfer.Kind kind, String source, Map<String, Entry> shown) {
-        String target = source;
-        while (target.equals(source)) {
-            target = shown.containsKey(source) ? randomKey() : root + pick(DIRECTORIES);
+    private ModelOperation restore(ModelPlans plans, Backup backup) {
+        String path = pick(List.of(
+                root, root + pick(DIRECTORIES), pick(List.copyOf(backup.keys().keySet()))));
+        return plans.restore(backup.session(), backup.keys(), path, revokedLeases);
+    }
+
+    private ModelOperation importCsv(ModelPlans plans) throws IOException {
+        Map<String, String> values = new TreeMap<>();
+        for (int i = 0; i < 4; i++) {
+            values.put(pick(NAMES.subList(1, NAMES.size())).substring(1), "file" + valueCount++);
         }
+        return plans.importCsv(
+                folder.resolve("keys.csv"), values, root + pick(DIRECTORIES), pick(List.of(Scope.values())));
+    }
+
+    private String otherDirectory(String directory) {
+        return pick(DIRECTORIES.stream()
+                .map(root::concat)
+                .filter(other -> !other.equals(directory))
+                .toList());
+    }
+
+    /** A key without keys below it may also move to its parent's name or below its own. */
+    private String otherKey(String key, Map<String, Entry> shown) {
+        String other = randomKey();
+        boolean isNested = other.startsWith(key + "/") || key.startsWith(other + "/");
+        return other.equals(key) || (isNested && atOrBelow(key, shown).size() > 1) ? otherKey(key, shown) : other;
+    }
+
+    private ModelOperation transfer(Transfer.Kind kind, String source, String target, Map<String, Entry> shown) {
         OnExisting onExisting = pick(List.of(OnExisting.SKIP, OnExisting.OVERWRITE));
         List<List<Edit>> asked = new ArrayList<>();
         for (String key : atOrBelow(source, shown)) {
@@ -237,25 +354,25 @@ final class ModelRun {
         var survey = new TransferSurvey(keys, LIMITS, CLOCK)
                 .survey(Transfer.to(kind, Key.of(source), Key.of(target)), () -> false, _ -> {});
         TransferPlan plan = ((TransferSurvey.Result.Planned) survey).plan();
-        return new Operation(
+        return new ModelOperation(
                 kind + " " + source + " to " + target + ", " + onExisting,
                 asked,
                 true,
                 access -> new TransferRun(access, plan, onExisting, LIMITS, CLOCK));
     }
 
-    private Operation delete(String path, Map<String, Entry> shown) throws InterruptedException {
+    private ModelOperation delete(String path, Map<String, Entry> shown) throws InterruptedException {
         OptionalLong revision = ((Result.Done<OptionalLong>) session.revision()).value();
-        KeyNode node = read(path);
+        KeyNode node = read(Key.of(path));
         List<List<Edit>> asked = atOrBelow(path, shown).stream()
                 .map(key -> List.of(new Edit(key, Optional.of(shown.get(key)), Optional.empty())))
                 .toList();
-        return new Operation(
+        return new ModelOperation(
                 "DELETE " + path, asked, false, access -> new DeletionRun(access, List.of(node), revision, LIMITS));
     }
 
     /** A save of the editor, or a new key with a TTL. */
-    private Operation save(String key, Map<String, Entry> shown) {
+    private ModelOperation save(String key, Map<String, Entry> shown) {
         String free = randomKey();
         String value = "app" + valueCount++;
         boolean isNew = !shown.containsKey(free);
@@ -265,8 +382,8 @@ final class ModelRun {
                         key,
                         Optional.of(shown.get(key)),
                         Optional.of(new Entry(value, shown.get(key).lease())));
-        long modRevision = read(key).modRevision();
-        return new Operation("SAVE " + edit.key(), List.of(List.of(edit)), true, access -> _ -> {
+        long modRevision = read(Key.of(key).own()).modRevision();
+        return new ModelOperation("SAVE " + edit.key(), List.of(List.of(edit)), true, access -> _ -> {
             WriteResult result = isNew
                     ? access.create(Key.of(free), Bytes.of(value), new Ttl.Seconds(3600))
                     : access.save(Key.of(key), Bytes.of(value), new Ttl.Unchanged(Optional.empty()), modRevision);
@@ -274,20 +391,20 @@ final class ModelRun {
                     ? List.of()
                     : List.of(MutationTask.failure(
                             new GroupWrite(0, new Write.Delete(Key.of(edit.key())), result), Optional.empty()));
-            return new TaskReport(1 - failures.size(), 1, failures, TaskReport.End.COMPLETE);
+            return new TaskReport(1 - failures.size(), 1, KeyTally.NONE, failures, TaskReport.End.COMPLETE);
         });
     }
 
-    private Operation setTtl(String key, Map<String, Entry> shown) {
+    private ModelOperation setTtl(String key, Map<String, Entry> shown) {
         Entry entry = shown.get(key);
         Edit edit = new Edit(key, Optional.of(entry), Optional.of(new Entry(entry.value(), ModelOracle.NEW_LEASE)));
         TtlRun.Notice notice = pick(List.of(TtlRun.Notice.values()));
         TtlRun.Change change = new TtlRun.Change.To(Duration.ofHours(1));
-        return new Operation(
+        return new ModelOperation(
                 "TTL " + key,
                 List.of(List.of(edit)),
                 true,
-                access -> new TtlRun(access, List.of(Key.of(key)), change, notice, LIMITS, CLOCK));
+                access -> new TtlRun(access, List.of(Key.of(key).own()), change, notice, LIMITS, CLOCK));
     }
 
     /** A write of the other client, usually at or beside a key of the operation. It is drawn now and sent later. */
@@ -303,8 +420,8 @@ final class ModelRun {
         return () -> foreignRevisions.add(cluster.put(key, value, lease));
     }
 
-    private KeyNode read(String path) {
-        return ((ReadResult.Found) keys.read(Key.of(path))).node();
+    private KeyNode read(Key path) {
+        return ((ReadResult.Found) keys.read(path)).node();
     }
 
     private String randomKey() {
@@ -315,13 +432,13 @@ final class ModelRun {
         return choices.get(random.nextInt(choices.size()));
     }
 
-    private static List<String> atOrBelow(String path, Map<String, Entry> shown) {
+    static List<String> atOrBelow(String path, Map<String, Entry> shown) {
         return shown.keySet().stream()
                 .filter(key -> key.equals(path) || key.startsWith(path + "/"))
                 .toList();
     }
 
-    private static final class Unwatched implements Job.Monitor {
+    static final class Unwatched implements Job.Monitor {
         @Override
         public boolean isCancelled() {
             return false;

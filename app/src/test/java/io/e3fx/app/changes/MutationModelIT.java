@@ -4,13 +4,25 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.CuttableProxy;
 import io.e3fx.app.OneMember;
+import io.e3fx.app.operations.OnExisting;
+import io.e3fx.app.operations.OperationLimits;
+import io.e3fx.app.operations.Transfer;
+import io.e3fx.app.operations.TransferPlan;
+import io.e3fx.app.operations.TransferRun;
+import io.e3fx.app.operations.TransferSurvey;
+import io.e3fx.app.session.AddressMap;
 import io.e3fx.app.session.ClusterAccess;
+import io.e3fx.app.session.FakeKeys;
 import io.e3fx.app.session.Session;
 import io.e3fx.launcher.client.ApiVersion;
+import io.e3fx.launcher.client.Credentials;
 import io.e3fx.launcher.client.Endpoint;
+import io.e3fx.launcher.client.Key;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -18,14 +30,14 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Runs random operations and undos through a proxy that drops and delays requests and responses, beside a second writer and
  * leases that are kept alive. No value is lost, no lease changes unasked, no write of the other client is overwritten, and each
- * report matches the cluster.
+ * report matches the cluster. Compare, import and restore also run as a restricted user.
  *
  * <p>{@code -De3fx.model.seed} sets the first seed and {@code -De3fx.model.seeds} their number.
  */
 abstract class MutationModelIT {
 
-    /** Low enough to split most directory moves. */
-    static final String MAX_TXN_OPS = "--max-txn-ops=6";
+    /** Transactions are small enough to split most directory moves. */
+    static final String[] FLAGS = {"--max-txn-ops=6", "--bcrypt-cost=4"};
 
     abstract OneMember startMember(Path folder) throws IOException;
 
@@ -37,12 +49,16 @@ abstract class MutationModelIT {
         try (OneMember member = startMember(folder).awaitServing();
                 CuttableProxy proxy = new CuttableProxy();
                 ModelCluster cluster = new ModelCluster(member.url());
-                Session session = session(proxy)) {
+                Session session = session(proxy, "root")) {
             proxy.connect(member.port());
+            cluster.enableAuth();
+            copyToV2StaysInItsDestination(cluster, session);
+
             ModelFaults faults = new ModelFaults(proxy);
             for (long seed = first; seed < first + count; seed++) {
-                ModelRun run = new ModelRun(seed, session, cluster, faults);
-                try {
+                Session restricted = session(proxy, "user" + seed);
+                ModelRun run = new ModelRun(seed, session, restricted, cluster, faults, folder);
+                try (restricted) {
                     run.run();
                 } catch (AssertionError | RuntimeException failure) {
                     throw new AssertionError(
@@ -54,8 +70,26 @@ abstract class MutationModelIT {
         }
     }
 
-    private static Session session(CuttableProxy proxy) {
-        ClusterAccess access = ClusterAccess.of(Endpoint.parseList(proxy.url())).with(ApiVersion.V3);
+    private static void copyToV2StaysInItsDestination(ModelCluster cluster, Session session) {
+        List.of("/odd/d", "/odd//d", "/odd/x/../../outside").forEach(key -> cluster.put(key, key, 0));
+        FakeKeys v2 = new FakeKeys();
+        OperationLimits limits = OperationLimits.defaults();
+        var survey = new TransferSurvey(session.keys(), v2, limits, InstantSource.system())
+                .survey(Transfer.to(Transfer.Kind.TAKE_OVER, Key.of("/odd"), Key.of("/copy")), () -> false, _ -> {});
+        TransferPlan plan = ((TransferSurvey.Result.Planned) survey).plan();
+        new TransferRun(v2, plan, OnExisting.OVERWRITE, limits, InstantSource.system()).run(new ModelRun.Unwatched());
+        assertThat(v2.takeWrites())
+                .extracting(write -> write.key().text())
+                .containsExactly("/copy", "/copy/x", "/copy/d");
+    }
+
+    private static Session session(CuttableProxy proxy, String user) {
+        ClusterAccess access = new ClusterAccess(
+                        Endpoint.parseList(proxy.url()),
+                        Optional.of(new Credentials(user, user)),
+                        Optional.empty(),
+                        AddressMap.NONE)
+                .with(ApiVersion.V3);
         return new Session(access, _ -> {}, _ -> {}, _ -> {}, InstantSource.system());
     }
 }

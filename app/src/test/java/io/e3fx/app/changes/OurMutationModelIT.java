@@ -8,6 +8,6 @@ class OurMutationModelIT extends MutationModelIT {
 
     @Override
     OneMember startMember(Path folder) throws IOException {
-        return OneMember.ofOursWith(folder, MAX_TXN_OPS);
+        return OneMember.ofOursWith(folder, FLAGS);
     }
 }

@@ -11,6 +11,6 @@ class RealEtcdMutationModelIT extends MutationModelIT {
     @Override
     OneMember startMember(Path folder) throws IOException {
         assumeTrue(OneMember.isEtcdInstalled(), "the real etcd is not installed (Debian: etcd-server)");
-        return OneMember.ofEtcdWithoutV2(folder, MAX_TXN_OPS);
+        return OneMember.ofEtcdWithoutV2(folder, FLAGS);
     }
 }

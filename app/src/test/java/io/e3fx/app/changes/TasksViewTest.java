@@ -49,7 +49,8 @@ class TasksViewTest {
     }
 
     private void begin(FxRobot robot, String subject) {
-        TaskReport done = new TaskReport(1, 1, List.of(), TaskReport.End.COMPLETE);
+        TaskReport done =
+                new TaskReport(1, 1, KeyTally.of(KeyTally.Effect.CREATE, 1), List.of(), TaskReport.End.COMPLETE);
         robot.interact(() -> {
             model.start(new TaskLabel(TaskLabel.Activity.COPY, subject), _ -> done, _ -> {});
         });

@@ -7,6 +7,7 @@ import io.e3fx.app.OneMember;
 import io.e3fx.app.V3Curl;
 import io.e3fx.app.changes.Journal.Direction;
 import io.e3fx.app.changes.TaskLabel.Activity;
+import io.e3fx.app.fx.Texts;
 import io.e3fx.app.operations.DeletionRun;
 import io.e3fx.app.operations.OnExisting;
 import io.e3fx.app.operations.OperationLimits;
@@ -310,9 +311,9 @@ abstract class V3WritesIT {
         }
         long before = revision();
 
-        assertThat(run(plan(Kind.MOVE, "/a", "/b"))).isEqualTo(allDone(4));
+        assertAllDone(run(plan(Kind.MOVE, "/a", "/b")), 4);
         assertThat(revision()).isEqualTo(before + 1);
-        assertThat(take(Direction.UNDO)).isEqualTo(allDone(4));
+        assertAllDone(take(Direction.UNDO), 4);
         assertThat(revision()).isEqualTo(before + 2);
         assertThat(curl.get("/a")).isEqualTo("v");
     }
@@ -323,23 +324,49 @@ abstract class V3WritesIT {
         curl.put("/a/b/b/k", "lower");
 
         TransferPlan plan = plan(Kind.MOVE, "/a/b", "/a");
-        assertThat(new TransferRun(task(Activity.MOVE), plan, OnExisting.OVERWRITE, LIMITS, CLOCK).run(MONITOR))
-                .isEqualTo(allDone(2));
+        assertAllDone(new TransferRun(task(Activity.MOVE), plan, OnExisting.OVERWRITE, LIMITS, CLOCK).run(MONITOR), 2);
         assertThat(List.of(curl.get("/a/k"), curl.get("/a/b/k"))).containsExactly("upper", "lower");
 
-        assertThat(take(Direction.UNDO)).isEqualTo(allDone(2));
+        assertAllDone(take(Direction.UNDO), 2);
         assertThat(List.of(curl.get("/a/b/k"), curl.get("/a/b/b/k"))).containsExactly("upper", "lower");
     }
 
     @Test
-    void aMoveRemovesTheMarksOfItsDirectories() {
+    void movesDirectoryMarkersLikeOtherKeys() {
         curl.put("/a", "etcdv3_dir_$2H#%gRe3*t");
         curl.put("/a/empty", "etcdv3_dir_$2H#%gRe3*t");
         curl.put("/a/k", "v");
 
-        assertThat(run(plan(Kind.MOVE, "/a", "/b"))).isEqualTo(allDone(1));
+        assertAllDone(run(plan(Kind.MOVE, "/a", "/b")), 3);
 
         assertThat(keys.read(Key.of("/a"))).isInstanceOf(ReadResult.Missing.class);
+        assertThat(read("/b/empty").isDirectory()).isTrue();
+        assertAllDone(take(Direction.UNDO), 3);
+        assertThat(read("/a/empty").isDirectory()).isTrue();
+    }
+
+    @Test
+    void movesAKeyBelowItsOwnNameAndOntoTheNameOfADirectory() {
+        curl.put("/a", "v");
+        curl.put("/d/k", "below");
+
+        assertAllDone(run(plan(Kind.MOVE, "/a", "/a/b")), 1);
+        TaskReport report = run(plan(Kind.MOVE, "/a/b", "/d"));
+
+        assertThat(report.applied().done(Texts.load())).isEqualTo("Moved 1 key");
+        assertThat(List.of(curl.get("/d"), curl.get("/d/k"), curl.get("/a/b"))).containsExactly("v", "below", "");
+    }
+
+    @Test
+    void skipsTheSecondOfTwoKeysWithOneDestination() {
+        curl.put("/k", "with a slash");
+        curl.put("k", "without");
+
+        TransferPlan plan = plan(Kind.TAKE_OVER, "/", "/copy");
+
+        assertThat(run(plan).failures())
+                .containsExactly(new TaskFailure.Blocked(Key.of("/copy/k"), TaskFailure.Blocked.Reason.DUPLICATE));
+        assertThat(curl.get("/copy/k")).isEqualTo("with a slash");
     }
 
     @Test
@@ -424,8 +451,8 @@ abstract class V3WritesIT {
 
     @Test
     void aPlanReadsItsDirectoriesInPages() {
-        assertThat(run(restore(300, i -> "/a/" + i + "/k", 1, _ -> 0))).isEqualTo(allDone(300));
-        assertThat(run(plan(Kind.COPY, "/a", "/b"))).isEqualTo(allDone(300));
+        assertAllDone(run(restore(300, i -> "/a/" + i + "/k", 1, _ -> 0)), 300);
+        assertAllDone(run(plan(Kind.COPY, "/a", "/b")), 300);
         requestCount.set(0);
 
         assertThat(plan(Kind.COPY, "/a", "/b").count(TransferPlan.Place.SAME)).isEqualTo(300);
@@ -439,9 +466,9 @@ abstract class V3WritesIT {
         int transactions = Math.ceilDiv(50_000, 128);
         requestCount.set(0);
 
-        assertThat(run(restore(50_000, i -> "/big/" + i, 1, i -> 1000 + i))).isEqualTo(allDone(50_000));
+        assertAllDone(run(restore(50_000, i -> "/big/" + i, 1, i -> 1000 + i)), 50_000);
         assertThat(read("/big/49999").expires()).isFalse();
-        assertThat(take(Direction.UNDO)).isEqualTo(allDone(50_000));
+        assertAllDone(take(Direction.UNDO), 50_000);
 
         assertThat(keys.read(Key.of("/big"))).isInstanceOf(ReadResult.Missing.class);
         // After a pause a write is preceded by a read that identifies the cluster.
@@ -453,12 +480,12 @@ abstract class V3WritesIT {
         try (OneMember limited = startMember(folder, "--max-txn-ops=64", "--max-request-bytes=100000");
                 Session there = session(limited.awaitServing().url())) {
             keys = journaled(there);
-            assertThat(run(restore(80, i -> "/d/" + i, 1, _ -> 0))).isEqualTo(allDone(80));
+            assertAllDone(run(restore(80, i -> "/d/" + i, 1, _ -> 0)), 80);
             assertThat(keys.read(Key.of("/d"))).isInstanceOf(ReadResult.Found.class);
 
-            assertThat(run(plan(Kind.MOVE, "/d", "/e"))).isEqualTo(allDone(80));
-            assertThat(take(Direction.UNDO)).isEqualTo(allDone(80));
-            assertThat(run(restore(100, i -> "/large/" + i, 40_000, _ -> 0))).isEqualTo(allDone(100));
+            assertAllDone(run(plan(Kind.MOVE, "/d", "/e")), 80);
+            assertAllDone(take(Direction.UNDO), 80);
+            assertAllDone(run(restore(100, i -> "/large/" + i, 40_000, _ -> 0)), 100);
 
             assertThat(run(restore(1, _ -> "/huge", 3_000_000, _ -> 0)).failures())
                     .singleElement()
@@ -489,8 +516,9 @@ abstract class V3WritesIT {
                 of.keys(), new JournalKeeper(limits, () -> {}), limits, CLOCK, _ -> {}, new OwnWrites());
     }
 
-    private static TaskReport allDone(int count) {
-        return new TaskReport(count, count, List.of(), TaskReport.End.COMPLETE);
+    private static void assertAllDone(TaskReport report, int count) {
+        assertThat(report)
+                .isEqualTo(new TaskReport(count, count, report.applied(), List.of(), TaskReport.End.COMPLETE));
     }
 
     private static TransferPlan restore(int count, IntFunction<String> name, int valueBytes, IntToLongFunction lease) {

@@ -8,6 +8,7 @@ import io.e3fx.app.changes.TaskReport;
 import io.e3fx.app.exchange.DifferenceSurvey.Result;
 import io.e3fx.app.exchange.DifferenceSurvey.Scope;
 import io.e3fx.app.exchange.KeyDifference.Kind;
+import io.e3fx.app.fx.Texts;
 import io.e3fx.app.operations.OperationLimits;
 import io.e3fx.app.operations.Transfer;
 import io.e3fx.app.session.ClusterAccess;
@@ -87,8 +88,8 @@ class DifferenceSurveyTest {
                         "/app/mine", Kind.ONLY_HERE));
         assertThat(differences.list().stream()
                         .filter(one -> one.kind() == Kind.BLOCKED)
-                        .flatMap(one -> one.here().stream())
-                        .map(KeyNode::key))
+                        .flatMap(one -> one.obstacle().stream())
+                        .map(TaskFailure.Blocked::cause))
                 .containsExactly(Key.of("/app/way"));
         assertThat(differences.losses().names()).isEqualTo(Map.of(Loss.NO_VALUE, List.of("none")));
     }
@@ -110,6 +111,7 @@ class DifferenceSurveyTest {
         Differences differences = ofFile("x.env", "a=2\nb=2\nd=2\ne=2\n", "/app", Scope.BOTH);
         TaskReport report = run(differences.taking(Set.of(Key.of("/app/a"), Key.of("/app/c"), Key.of("/app/d"))));
         assertThat(report.isAllDone()).isTrue();
+        assertThat(report.applied().done(Texts.load())).isEqualTo("Created 1 key, updated 1 key, deleted 1 key");
         assertThat(here.paths()).containsExactly("/app", "/app/a", "/app/b", "/app/d");
         assertThat(here.value("/app/a")).contains("2");
         assertThat(here.value("/app/b")).contains("1");
@@ -147,11 +149,34 @@ class DifferenceSurveyTest {
     void namesThatTheV2ApiWouldChangeAreLeftOut() throws Exception {
         String text = "{\"a//b\":\"1\",\"../c\":\"2\",\"d\":\"3\",\"d/e\":\"4\"}";
         Differences differences = ofFile("a.json", text, "/app", Scope.THERE);
-        assertThat(kinds(differences)).isEqualTo(Map.of("/app/d/e", Kind.NEW));
-        assertThat(differences.losses().names())
+        assertThat(kinds(differences))
                 .isEqualTo(Map.of(
-                        Loss.NAME, List.of("a//b", "../c"),
-                        Loss.ALSO_DIRECTORY, List.of("/app/d")));
+                        "/app/d/e",
+                        Kind.NEW,
+                        "/app/a//b",
+                        Kind.BLOCKED,
+                        "/app/../c",
+                        Kind.BLOCKED,
+                        "/app/d",
+                        Kind.BLOCKED));
+        assertThat(run(differences.taking(differences.list().stream()
+                                .map(KeyDifference::key)
+                                .collect(Collectors.toSet())))
+                        .isAllDone())
+                .isTrue();
+        assertThat(here.paths()).containsExactly("/app", "/app/d", "/app/d/e");
+    }
+
+    @Test
+    void doesNotOfferToDeleteKeysThatAFileOmits() throws Exception {
+        here.put("/app/list", "[1]");
+        here.put("/app/mine", "x");
+        assertThat(kinds(ofFile("a.json", "{\"list\":[1],\"k\":1}", "/app", Scope.BOTH)))
+                .isEqualTo(Map.of("/app/k", Kind.NEW, "/app/list", Kind.BLOCKED, "/app/mine", Kind.ONLY_HERE));
+
+        String limited = "{\"kvs\":[{\"key\":\"%s\"}],\"more\":true,\"count\":3}"
+                .formatted(Bytes.of("/app/a").base64());
+        assertThat(kinds(ofFile("b.json", limited, "/app", Scope.BOTH))).doesNotContainValue(Kind.ONLY_HERE);
     }
 
     @Test

@@ -6,6 +6,7 @@ import io.e3fx.app.exchange.DifferencesViewModel.State;
 import io.e3fx.app.exchange.KeyDifference.Kind;
 import io.e3fx.app.fx.Background;
 import io.e3fx.app.fx.FxMailbox;
+import io.e3fx.app.fx.Texts;
 import io.e3fx.app.operations.OperationLimits;
 import io.e3fx.app.operations.Transfer;
 import io.e3fx.app.session.ClusterAccess;
@@ -49,10 +50,12 @@ class DifferencesViewModelTest {
         assertThat(found.rows())
                 .extracting(row -> row.difference().kind())
                 .containsExactly(Kind.NEW, Kind.ONLY_HERE, Kind.SAME);
-        assertThat(model.chosenCountProperty().get()).isEqualTo(1);
+        assertThat(model.selectedProperty().get().planned(Texts.load())).isEqualTo("Create 1 key");
         assertThat(model.run().orElseThrow().removed()).isEmpty();
         model.chooseAll(true);
-        assertThat(model.chosenCountProperty().get()).isEqualTo(2);
+        assertThat(model.selectedProperty().get().planned(Texts.load())).isEqualTo("Create 1 key, delete 1 key");
+        assertThat(model.run().orElseThrow().tally())
+                .isEqualTo(model.selectedProperty().get());
         assertThat(model.run().orElseThrow().removed()).hasSize(1);
         model.chooseAll(false);
         assertThat(model.run()).isEmpty();

@@ -162,12 +162,21 @@ class RowPreviewsTest {
 
     @Test
     void aKeyThatStandsForADirectoryIsReported() {
-        stored = key ->
-                new KeyNode(key, Optional.empty(), true, Optional.empty(), Optional.empty(), List.of(), LISTED, 0);
+        stored = key -> node(key, Optional.of(KeyNode.DIRECTORY_MARKER.text()), LISTED, 0);
         show(listed(0, _ -> 0).subList(0, 1));
         paused.remove().run();
         responses.remove().run();
         assertThat(directories).contains(Key.of("/0"));
+    }
+
+    /** etcd 3.7 omits the lease from a keys-only range. */
+    @Test
+    void takesTheLeaseFromTheValueIfTheListingOmitsIt() {
+        stored = key -> node(key, Optional.of("v"), LISTED, 7);
+        show(listed(0, _ -> 0).subList(0, 1));
+        settle();
+        assertThat(shown().getFirst().lease()).isEqualTo(7);
+        assertThat(shown().getFirst().expiration()).contains(now.plusSeconds(TTL_SECONDS));
     }
 
     private static List<TreeEntry> listed(int first, IntToLongFunction lease) {

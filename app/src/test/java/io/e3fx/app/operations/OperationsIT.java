@@ -8,6 +8,7 @@ import io.e3fx.app.changes.ChangesViewModel;
 import io.e3fx.app.changes.Job;
 import io.e3fx.app.changes.Journal;
 import io.e3fx.app.changes.JournalEntry;
+import io.e3fx.app.changes.KeyTally;
 import io.e3fx.app.changes.TaskFailure;
 import io.e3fx.app.changes.TaskLabel;
 import io.e3fx.app.changes.TaskReport;
@@ -328,7 +329,8 @@ abstract class OperationsIT {
     private void changeTtl(TtlRun.Change change, TtlRun.Notice notice) {
         List<Key> paths = List.of(Key.of("/a/k"), Key.of("/a/l"));
         assertThat(new TtlRun(keys, paths, change, notice, LIMITS, clock).run(new Watcher(_ -> false)))
-                .isEqualTo(new TaskReport(2, 2, List.of(), TaskReport.End.COMPLETE));
+                .isEqualTo(new TaskReport(
+                        2, 2, KeyTally.of(KeyTally.Effect.UPDATE, 2), List.of(), TaskReport.End.COMPLETE));
     }
 
     private void use(ApiVersion api) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.e3fx.app.changes.Job;
 import io.e3fx.app.changes.TaskFailure;
 import io.e3fx.app.changes.TaskReport;
+import io.e3fx.app.fx.Texts;
 import io.e3fx.app.operations.Transfer.Kind;
 import io.e3fx.app.operations.TransferPlan.Place;
 import io.e3fx.app.session.FakeKeys;
@@ -13,13 +14,13 @@ import io.e3fx.app.session.SubtreeReader;
 import io.e3fx.app.session.WriteResult;
 import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.Key;
-import io.e3fx.launcher.client.KeyNode;
 import io.e3fx.launcher.client.Ttl;
 import io.e3fx.launcher.client.Write;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntPredicate;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Plans and what is done of them, on a keyspace in memory. */
@@ -38,6 +39,7 @@ class TransferRunTest {
         TaskReport report = move("/a", "/b", OnExisting.STOP);
         assertThat(report.isAllDone()).isTrue();
         assertThat(report.doneCount()).isEqualTo(8);
+        assertThat(report.applied().done(Texts.load())).isEqualTo("Moved 2 keys");
         assertThat(keys.paths()).containsExactly("/b", "/b/l", "/b/x", "/b/x/k");
         assertThat(keys.value("/b/x/k")).contains("1");
     }
@@ -92,8 +94,7 @@ class TransferRunTest {
                 .extracting(item -> item.target() + " " + item.place())
                 .containsExactlyInAnyOrder("/b MERGED", "/b/k TAKEN", "/b/d BLOCKED", "/b/d/x BLOCKED");
         assertThat(run(plan, OnExisting.SKIP, _ -> false).failures())
-                .contains(new TaskFailure.InTheWay(
-                        Key.of("/b/d/x"), keys.node("/b/d").orElseThrow()));
+                .contains(new TaskFailure.Blocked(Key.of("/b/d/x"), TaskFailure.Blocked.Reason.KEY, Key.of("/b/d")));
         assertThat(plan.keyCount()).isEqualTo(2);
         assertThat(plan.valueBytes()).isEqualTo(2);
     }
@@ -104,8 +105,8 @@ class TransferRunTest {
         keys.put("/a", "a key");
         TransferPlan plan = plan(Transfer.to(Kind.COPY, Key.of("/x"), Key.of("/a/b/c")));
         assertThat(plan.items())
-                .allSatisfy(
-                        item -> assertThat(item.existing().map(KeyNode::key)).contains(Key.of("/a")));
+                .allSatisfy(item -> assertThat(item.obstacle().map(TaskFailure.Blocked::cause))
+                        .contains(Key.of("/a")));
         assertThat(plan.count(TransferPlan.Place.BLOCKED)).isEqualTo(2);
     }
 
@@ -115,6 +116,9 @@ class TransferRunTest {
         keys.put("/a/l", "2");
         keys.put("/b/k", "old");
         TransferPlan plan = plan(Transfer.to(Kind.COPY, Key.of("/a"), Key.of("/b")));
+        assertThat(Stream.of(OnExisting.SKIP, OnExisting.OVERWRITE, OnExisting.STOP)
+                        .map(choice -> plan.tally(choice).planned(Texts.load())))
+                .containsExactly("Create 1 key", "Create 1 key, update 1 key", "No changes");
         TaskReport stopped = run(plan, OnExisting.STOP, _ -> false);
         assertThat(stopped.end()).isEqualTo(TaskReport.End.STOPPED);
         assertThat(keys.paths()).doesNotContain("/b/l");
@@ -149,6 +153,7 @@ class TransferRunTest {
                 run(plan(Transfer.to(Kind.MOVE, Key.of("/a"), Key.of("/b"))), OnExisting.STOP, done -> done >= 2);
         assertThat(report.end()).isEqualTo(TaskReport.End.CANCELLED);
         assertThat(report.doneCount()).isEqualTo(2);
+        assertThat(report.applied().done(Texts.load())).isEqualTo("Created 1 key");
         assertThat(keys.paths()).containsExactly("/a", "/a/k", "/a/l", "/b", "/b/k");
     }
 

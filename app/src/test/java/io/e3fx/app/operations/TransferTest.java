@@ -23,12 +23,20 @@ class TransferTest {
 
     @Test
     void whatCanNotBeIsSaidBeforeAnythingIsRead() {
-        assertThat(Transfer.to(Kind.MOVE, Key.of("/a"), Key.of("/a/b")).fault()).contains(Fault.INTO_ITSELF);
-        assertThat(Transfer.to(Kind.COPY, Key.of("/a"), Key.of("/a")).fault()).contains(Fault.SAME_PLACE);
-        assertThat(Transfer.to(Kind.MOVE, Key.ROOT, Key.of("/a")).fault()).contains(Fault.ROOT);
+        assertThat(Transfer.to(Kind.MOVE, Key.of("/a"), Key.of("/a/b")).fault(_ -> true))
+                .contains(Fault.INTO_ITSELF);
+        assertThat(Transfer.to(Kind.COPY, Key.of("/a"), Key.of("/a")).fault(_ -> true))
+                .contains(Fault.SAME_PLACE);
+        assertThat(Transfer.to(Kind.MOVE, Key.ROOT, Key.of("/a")).fault(_ -> true))
+                .contains(Fault.ROOT);
         assertThat(Transfer.into(Kind.COPY, List.of(Key.of("/a/k"), Key.of("/b/k")), Key.of("/t"), '/')
-                        .fault())
+                        .fault(_ -> true))
                 .contains(Fault.SAME_NAME);
-        assertThat(Transfer.to(Kind.MOVE, Key.of("/a"), Key.of("/ab")).fault()).isEmpty();
+        assertThat(Transfer.to(Kind.MOVE, Key.of("/a"), Key.of("/ab")).fault(_ -> true))
+                .isEmpty();
+        assertThat(Transfer.to(Kind.MOVE, Key.of("/a"), Key.of("/a/b")).fault(_ -> false))
+                .isEmpty();
+        assertThat(Transfer.to(Kind.MOVE, Key.of("/a").own(), Key.of("/a")).fault(_ -> false))
+                .contains(Fault.SAME_PLACE);
     }
 }

@@ -93,6 +93,9 @@ class QueryTest {
         assertThat(timed.hit(stays)).isEmpty();
         assertThat(choices(Lifetime.MINUTE, Size.ANY, Change.ANY).hit(soon)).isEmpty();
         assertThat(choices(Lifetime.HOUR, Size.ANY, Change.ANY).hit(soon)).isPresent();
+        assertThat(choices(Lifetime.HOUR, Size.ANY, Change.ANY).wantsValues())
+                .as("etcd 3.7 omits leases from keys-only ranges")
+                .isTrue();
         Query large = choices(Lifetime.ANY, Size.KIB_1, Change.ANY);
         assertThat(large.wantsValues()).isTrue();
         assertThat(large.hit(soon)).isEmpty();

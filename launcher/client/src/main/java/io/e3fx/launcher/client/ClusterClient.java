@@ -40,7 +40,7 @@ public interface ClusterClient extends AutoCloseable {
 
     /**
      * Reads, in few requests, the values that a listing has omitted. The result has no TTLs, and lacks the keys that do not
-     * exist or that the user may not read. Empty for an API whose listings omit nothing.
+     * exist or that the user may not read. A directory marker is an ordinary key. Empty for an API whose listings omit nothing.
      */
     default List<KeyNode> readAll(List<Key> keys) throws EtcdException, InterruptedException {
         return List.of();

@@ -32,6 +32,9 @@ public record KeyNode(
         long lease,
         long version) {
 
+    /** The value of the keys by which e3w, a web tool, stores directories. */
+    public static final Bytes DIRECTORY_MARKER = Bytes.of("etcdv3_dir_$2H#%gRe3*t");
+
     public KeyNode {
         nodes = List.copyOf(nodes);
     }
@@ -49,10 +52,20 @@ public record KeyNode(
         this(key, value, isDirectory, expiration, ttl, nodes, modRevision, createRevision, 0, 0);
     }
 
+    /** A directory without a TTL or revisions. */
+    public static KeyNode directory(Key path) {
+        return new KeyNode(path, Optional.empty(), true, Optional.empty(), Optional.empty(), List.of(), 0, 0);
+    }
+
     /** The same entry at another place in the tree. */
     public KeyNode at(Key other) {
         return new KeyNode(
                 other, value, isDirectory, expiration, ttl, nodes, modRevision, createRevision, lease, version);
+    }
+
+    /** Whether it is a key that the tree draws as a directory. */
+    public boolean isDirectoryMarker() {
+        return value.filter(DIRECTORY_MARKER::equals).isPresent();
     }
 
     /** Whether it has a lease or a TTL. */

@@ -59,6 +59,9 @@ public interface Transactional {
     /** Applies one write of any kind. */
     Outcome apply(Write write, Retries retries) throws InterruptedException;
 
+    /** Whether a write can attach keys to this lease now. */
+    boolean hasLease(long lease) throws EtcdException, InterruptedException;
+
     /** The keys that a directory delete removed at this revision. */
     Changes deletedBy(Key directory, long revision, int maxKeys, long maxValueBytes, Retries retries)
             throws InterruptedException;

@@ -32,13 +32,15 @@ class SubtreeListingIT {
             throws Exception {
         try (AutoCloseable own = V3ClientIT.startOwn(kind, folder);
                 V3Client root = client(own, ClientOptions.defaults())) {
-            assertThat(root.listAll(Key.ROOT, new Told())).isFalse();
+            Told none = new Told();
+            root.listAll(Key.ROOT, none);
+            assertThat(none.nodes).isEmpty();
             for (String key : List.of("/app/mine/a", "/app/b", "/app/b-c", "/app/b/c/d", "/app2", "bare")) {
                 set(root, key, key.length());
             }
             root.write(new Write.Set(Key.of("/app/timed"), Bytes.of("7"), Ttl.of(Duration.ofSeconds(500))));
             Told all = new Told();
-            assertThat(root.listAll(Key.ROOT, all)).isTrue();
+            root.listAll(Key.ROOT, all);
             assertThat(all.names())
                     .containsExactly(
                             "/app/",
@@ -67,6 +69,9 @@ class SubtreeListingIT {
                 Told mine = new Told();
                 user.listAll(Key.ROOT, mine);
                 assertThat(mine.names()).containsExactly("/app/", "/app/mine/", "/app/mine/a");
+                assertThat(user.unreadable())
+                        .extracting(Object::toString)
+                        .containsExactly("[\"\", /app/mine/)", "[/app/mine0, \u2026)");
                 user.listAtOneRevision(List.of(Key.of("/app")), mine);
                 assertThat(mine.names()).containsExactly("/app/mine/a");
                 assertThat(user.readAll(List.of(Key.of("/app/b"), Key.of("/app/mine/a"), Key.of("/app/mine/none"))))

@@ -136,7 +136,7 @@ class V3ClientIT {
         assertThat(withValues(client, "/e3w")).hasSize(2).allMatch(KeyNode::isDirectory);
         assertThat(client.readAll(List.of(Key.of("/e3w/empty"))))
                 .singleElement()
-                .matches(KeyNode::isDirectory);
+                .matches(KeyNode::isDirectoryMarker);
         assertThat(list(client, "/e3w/empty").names()).isEmpty();
         assertThat(list(client, "/e3w/full").names()).containsExactly("a");
         client.write(new Write.DeleteDirectory(Key.of("/e3w/empty")));

@@ -1,8 +1,11 @@
 package io.e3fx.launcher.client.v3;
 
 import com.google.protobuf.ByteString;
+import io.e3fx.launcher.client.KeyRange;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -86,6 +89,22 @@ record ByteRange(ByteString from, ByteString end) {
     ByteRange with(ByteRange later) {
         boolean isLonger = !end.isEmpty() && (later.end.isEmpty() || ORDER.compare(later.end, end) > 0);
         return isLonger ? new ByteRange(from, later.end) : this;
+    }
+
+    /** The gaps between some parts of this range, which are in order and do not overlap. */
+    List<KeyRange> without(List<ByteRange> parts) {
+        List<KeyRange> gaps = new ArrayList<>();
+        ByteString next = from;
+        for (ByteRange part : parts) {
+            if (!part.from.equals(next)) {
+                gaps.add(new KeyRange(Pairs.bytes(next), Pairs.bytes(part.from)));
+            }
+            next = part.end;
+        }
+        if (parts.isEmpty() || !next.equals(end)) {
+            gaps.add(new KeyRange(Pairs.bytes(next), Pairs.bytes(end)));
+        }
+        return gaps;
     }
 
     /** The keys in both ranges. */

@@ -15,9 +15,6 @@ import io.e3fx.messages.RangeRequest;
 import io.e3fx.messages.RangeResponse;
 import io.e3fx.messages.RequestOp;
 import io.e3fx.messages.TxnRequest;
-import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.List;
 import java.util.Optional;
 
 /** Writes of directories. A directory is a prefix, so all there is to change is the key by which e3w marks one. Immutable. */
@@ -48,39 +45,19 @@ final class DirectoryWrites {
                 throw GrpcErrors.refused(
                         ErrorCode.DIRECTORY_NOT_EMPTY, "Directory not empty", directory, revision, reply.endpoint());
             }
-            unmark(List.of(directory));
+            unmark(directory);
         }
         Action action = isDelete ? Action.DELETE : Action.CREATE;
         return reply.map(_ -> new Event(action, Pairs.directory(directory, revision), Optional.empty()));
     }
 
-    /** Removes the marks of those directories that are empty, as far as that is possible. */
-    void removeMarks(List<Key> directories) throws InterruptedException {
-        try {
-            unmark(directories);
-        } catch (EtcdException _) {
-            // All keys are where they belong; at worst an empty directory stays visible.
-        }
-    }
-
-    private void unmark(List<Key> directories) throws EtcdException, InterruptedException {
-        List<RangeRequest> requests = new ArrayList<>();
-        for (Key directory :
-                directories.stream().sorted(Comparator.reverseOrder()).toList()) {
-            for (ByteRange own : calls.readableOf(ByteRange.only(Pairs.bytes(directory.bytes())))) {
-                requests.add(RangeRequest.newBuilder().setKey(own.key()).build());
-            }
-        }
-        List<KeyValue> marks = RevisionReads.all(calls, requests).stream()
-                .flatMap(response -> response.getKvsList().stream())
-                .filter(Pairs::isDirectory)
-                .toList();
-        for (KeyValue mark : marks) {
-            if (calls.ask(V3Method.RANGE, firstKey(calls.path(mark.getKey())))
-                            .value()
-                            .getKvsCount()
-                    == 0) {
-                var _ = calls.ask(V3Method.TXN, delete(mark));
+    private void unmark(Key directory) throws EtcdException, InterruptedException {
+        for (ByteRange own : calls.readableOf(ByteRange.only(Pairs.bytes(directory.bytes())))) {
+            RangeRequest request = RangeRequest.newBuilder().setKey(own.key()).build();
+            for (KeyValue pair : calls.ask(V3Method.RANGE, request).value().getKvsList()) {
+                if (Pairs.isDirectory(pair)) {
+                    var _ = calls.ask(V3Method.TXN, delete(pair));
+                }
             }
         }
     }

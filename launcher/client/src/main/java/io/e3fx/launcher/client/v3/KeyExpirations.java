@@ -39,17 +39,23 @@ final class KeyExpirations {
 
     private Optional<Duration> ask(long lease) throws EtcdException, InterruptedException {
         try {
-            long seconds = calls.ask(
-                            V3Method.TIME_TO_LIVE,
-                            LeaseTimeToLiveRequest.newBuilder().setID(lease).build())
-                    .value()
-                    .getTTL();
-            // etcd reports 0 in the last second, and less once the lease has expired.
-            return Optional.of(Duration.ofSeconds(Math.max(1, seconds)));
+            return Optional.of(Duration.ofSeconds(Math.max(1, ttlSeconds(calls, lease))));
         } catch (RefusedException _) {
             // A user may see keys and not their leases.
             return Optional.empty();
         }
+    }
+
+    /** Whether a lease exists, even if it is in its last second. */
+    static boolean exists(V3Calls calls, long lease) throws EtcdException, InterruptedException {
+        return ttlSeconds(calls, lease) >= 0;
+    }
+
+    /** etcd reports 0 in the last second, and less once the lease has expired. */
+    private static long ttlSeconds(V3Calls calls, long lease) throws EtcdException, InterruptedException {
+        LeaseTimeToLiveRequest request =
+                LeaseTimeToLiveRequest.newBuilder().setID(lease).build();
+        return calls.ask(V3Method.TIME_TO_LIVE, request).value().getTTL();
     }
 
     /** A new lease that ends after so many seconds, or a little more. */

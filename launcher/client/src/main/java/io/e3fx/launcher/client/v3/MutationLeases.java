@@ -7,7 +7,6 @@ import io.e3fx.launcher.client.Ttl;
 import io.e3fx.launcher.client.UnexpectedReplyException;
 import io.e3fx.launcher.client.Write;
 import io.e3fx.messages.LeaseRevokeRequest;
-import io.e3fx.messages.LeaseTimeToLiveRequest;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -112,7 +111,7 @@ final class MutationLeases {
                         .forEach(missing::add);
             } else {
                 for (long lease : suspects) {
-                    if (retries.repeat(() -> isExpired(lease))) {
+                    if (!retries.repeat(() -> KeyExpirations.exists(calls, lease))) {
                         missing.add(lease);
                     }
                 }
@@ -122,12 +121,6 @@ final class MutationLeases {
         }
         missing.forEach(lease -> gone.put(lease, error));
         return !missing.isEmpty();
-    }
-
-    private boolean isExpired(long lease) throws EtcdException, InterruptedException {
-        LeaseTimeToLiveRequest request =
-                LeaseTimeToLiveRequest.newBuilder().setID(lease).build();
-        return calls.ask(V3Method.TIME_TO_LIVE, request).value().getTTL() < 0;
     }
 
     private Set<Long> candidates(List<Write> among) {

@@ -2,7 +2,6 @@ package io.e3fx.launcher.client.v3;
 
 import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.EtcdException;
-import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
 import io.e3fx.launcher.client.Mutation;
 import io.e3fx.launcher.client.OutcomeUnknownException;
@@ -93,14 +92,13 @@ final class MutationRun {
     }
 
     void run() throws InterruptedException {
-        List<Key> emptied = new ArrayList<>();
+
         for (int index = 0; index < mutation.groups().size(); index++) {
             List<Write> writes = writes(index);
             if (mutation.groups().get(index).isImpliedByKeys()) {
-                writes.stream()
-                        .filter(Write.DeleteDirectory.class::isInstance)
-                        .forEach(write -> emptied.add(write.key()));
-            } else if (writes.stream().allMatch(TxnPart::isPossible)) {
+                continue;
+            }
+            if (writes.stream().allMatch(TxnPart::isPossible)) {
                 pending.add(index);
             } else {
                 Write first = writes.getFirst();
@@ -114,9 +112,6 @@ final class MutationRun {
             }
         }
         leases.revokeUnused();
-        if (pending.isEmpty() && !isAborted) {
-            new DirectoryWrites(calls).removeMarks(emptied);
-        }
     }
 
     /** Takes groups up to the limits. A transaction must not write a key twice. */

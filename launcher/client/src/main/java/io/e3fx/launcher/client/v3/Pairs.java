@@ -15,8 +15,7 @@ import java.util.Optional;
 /** Keys and directories in the form that both APIs share. Stateless. */
 final class Pairs {
 
-    /** The value of the keys by which e3w, a web tool, remembers directories. */
-    static final ByteString DIRECTORY_MARK = ByteString.copyFromUtf8("etcdv3_dir_$2H#%gRe3*t");
+    private static final ByteString DIRECTORY_MARK = bytes(KeyNode.DIRECTORY_MARKER);
 
     private Pairs() {}
 
@@ -38,17 +37,12 @@ final class Pairs {
         if (isDirectory(pair)) {
             return directory(path, pair.getModRevision());
         }
-        return key(path, pair, Optional.of(bytes(pair.getValue())), left);
+        return withValue(path, pair, left);
     }
 
     /** A key of which the value was not asked for. */
     static KeyNode withoutValue(Key path, KeyValue pair) {
-        return withoutValue(path, pair, Optional.empty());
-    }
-
-    /** The same with what it has left. */
-    static KeyNode withoutValue(Key path, KeyValue pair, Optional<Duration> left) {
-        return key(path, pair, Optional.empty(), left);
+        return key(path, pair, Optional.empty(), Optional.empty());
     }
 
     private static KeyNode key(Key path, KeyValue pair, Optional<Bytes> value, Optional<Duration> left) {
@@ -83,9 +77,12 @@ final class Pairs {
 
     /** The change of a key between two states, without TTLs. The mark of a directory is an ordinary key here. */
     static Event event(Key path, Optional<KeyValue> before, Optional<KeyValue> after, long revision) {
-        Optional<KeyNode> previous = before.map(pair -> withValue(path, pair));
+        Optional<KeyNode> previous = before.map(pair -> withValue(path, pair, Optional.empty()));
         if (after.isPresent()) {
-            return new Event(before.isPresent() ? Action.SET : Action.CREATE, withValue(path, after.get()), previous);
+            return new Event(
+                    before.isPresent() ? Action.SET : Action.CREATE,
+                    withValue(path, after.get(), Optional.empty()),
+                    previous);
         }
         KeyValue gone = KeyValue.newBuilder()
                 .setModRevision(revision)
@@ -94,8 +91,9 @@ final class Pairs {
         return new Event(Action.DELETE, withoutValue(path, gone), previous);
     }
 
-    private static KeyNode withValue(Key path, KeyValue pair) {
-        return key(path, pair, Optional.of(bytes(pair.getValue())), Optional.empty());
+    /** A key with its value, even if that is a directory marker. */
+    static KeyNode withValue(Key path, KeyValue pair, Optional<Duration> left) {
+        return key(path, pair, Optional.of(bytes(pair.getValue())), left);
     }
 
     /** A directory: it is there as long as there are keys below it. */

@@ -83,7 +83,8 @@ final class RangeReader {
                 responses.addAll(transaction(requests.subList(done, done + size)));
                 done += size;
             } catch (RefusedException refused) {
-                if (size > 1 && refused.error().message().contains("too many operations")) {
+                String message = refused.error().message();
+                if (size > 1 && (message.contains("too many operations") || message.startsWith(GrpcAnswer.TOO_LARGE))) {
                     maxTxnOps = size / 2;
                 } else {
                     skipCompaction(refused);

@@ -10,7 +10,6 @@ import io.e3fx.launcher.client.Listing;
 import io.e3fx.messages.KeyValue;
 import io.e3fx.messages.RangeRequest;
 import io.e3fx.messages.RangeResponse;
-import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -49,7 +48,7 @@ final class SubtreeRead {
     private long bytes;
     private boolean isEmpty;
 
-    /** Without {@code wantsDirectories}, only empty directories are handed over. */
+    /** Without {@code wantsDirectories}, only keys are handed over. */
     SubtreeRead(V3Calls calls, RangeReader reader, Listing listing, boolean wantsDirectories) {
         this.calls = calls;
         this.reader = reader;
@@ -62,7 +61,7 @@ final class SubtreeRead {
     boolean readBelow(Key directory) throws EtcdException, InterruptedException {
         ByteString prefix = Pairs.bytes(directory.prefix());
         isEmpty = true;
-        for (ByteRange range : calls.readableOf(ByteRange.below(prefix))) {
+        for (ByteRange range : readable(ByteRange.below(prefix))) {
             read(range, prefix.size());
         }
         return !isEmpty;
@@ -71,12 +70,11 @@ final class SubtreeRead {
     /** Reads a key, or a directory with its own key and all below it. */
     void readWhole(Key path) throws EtcdException, InterruptedException {
         ByteString key = Pairs.bytes(path.bytes());
-        boolean isReadable =
-                !path.isRoot() && !calls.readableOf(ByteRange.only(key)).isEmpty();
+        boolean isReadable = !path.isRoot() && !readable(ByteRange.only(key)).isEmpty();
         List<KeyValue> own =
                 isReadable ? reader.read(RangeRequest.newBuilder().setKey(key)).getKvsList() : List.of();
         boolean isDirectory = !path.isOwn() && readBelow(path);
-        if (!own.isEmpty() && !(isDirectory && Pairs.isDirectory(own.getFirst()))) {
+        if (!own.isEmpty()) {
             tell(isDirectory ? path.own() : path, own.getFirst());
         } else if (!isDirectory && !path.isRoot()) {
             Endpoint endpoint = calls.rotation().endpoints().getFirst();
@@ -86,6 +84,13 @@ final class SubtreeRead {
                     ? GrpcErrors.refused(ErrorCode.UNAUTHORIZED, "permission denied", path, reader.revision(), endpoint)
                     : GrpcErrors.notFound(path, reader.revision(), endpoint);
         }
+    }
+
+    /** The parts of a range that the user may read. Reports the others. */
+    private List<ByteRange> readable(ByteRange range) throws EtcdException, InterruptedException {
+        List<ByteRange> parts = calls.readableOf(range);
+        range.without(parts).forEach(listing::unreadable);
+        return parts;
     }
 
     /** All keys of the range are in a directory whose prefix has {@code depth} bytes. */
@@ -148,19 +153,14 @@ final class SubtreeRead {
             listing.child(Pairs.directory(path, 0));
         }
         if (!undecided.isEmpty() && undecided.peek().getKey().equals(name)) {
-            KeyValue own = undecided.pop();
-            if (!Pairs.isDirectory(own)) {
-                tell(path.own(), own);
-            }
+            tell(path.own(), undecided.pop());
         }
     }
 
     private void tell(Key path, KeyValue pair) throws EtcdException, InterruptedException {
-        KeyNode node = listing.wantsValues() ? Pairs.key(path, pair, Optional.empty()) : Pairs.withoutValue(path, pair);
-        if (pair.getLease() != 0 && listing.wantsTime(node)) {
-            Optional<Duration> left = leases.left(pair.getLease());
-            node = listing.wantsValues() ? Pairs.key(path, pair, left) : Pairs.withoutValue(path, pair, left);
-        }
-        listing.child(node);
+        KeyNode node =
+                listing.wantsValues() ? Pairs.withValue(path, pair, Optional.empty()) : Pairs.withoutValue(path, pair);
+        boolean needsTtl = pair.getLease() != 0 && listing.wantsValues() && listing.wantsTime(node);
+        listing.child(needsTtl ? Pairs.withValue(path, pair, leases.left(pair.getLease())) : node);
     }
 }

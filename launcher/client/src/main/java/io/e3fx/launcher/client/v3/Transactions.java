@@ -68,6 +68,11 @@ final class Transactions implements Transactional {
     }
 
     @Override
+    public boolean hasLease(long lease) throws EtcdException, InterruptedException {
+        return KeyExpirations.exists(calls, lease);
+    }
+
+    @Override
     public Changes deletedBy(Key directory, long revision, int maxKeys, long maxValueBytes, Retries retries)
             throws InterruptedException {
         return new RevisionReads(calls, revision, maxKeys, maxValueBytes, retries).deletedBy(directory);

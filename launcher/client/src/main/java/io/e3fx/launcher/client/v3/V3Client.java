@@ -12,6 +12,7 @@ import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyCount;
 import io.e3fx.launcher.client.KeyHistory;
 import io.e3fx.launcher.client.KeyNode;
+import io.e3fx.launcher.client.KeyRange;
 import io.e3fx.launcher.client.LeaseAccess;
 import io.e3fx.launcher.client.Listing;
 import io.e3fx.launcher.client.Maintenance;
@@ -189,9 +190,20 @@ public final class V3Client implements ClusterClient, KeyHistory, SubtreeListing
     }
 
     @Override
-    public boolean listAll(Key directory, Listing listing) throws EtcdException, InterruptedException {
+    public void listAll(Key directory, Listing listing) throws EtcdException, InterruptedException {
         listing.begin();
-        return new SubtreeRead(calls, new RangeReader(calls, 0), listing, true).readBelow(directory);
+        var _ = new SubtreeRead(calls, new RangeReader(calls, 0), listing, true).readBelow(directory);
+    }
+
+    @Override
+    public void listWhole(Key path, Listing listing) throws EtcdException, InterruptedException {
+        listing.begin();
+        new SubtreeRead(calls, new RangeReader(calls, 0), listing, true).readWhole(path);
+    }
+
+    @Override
+    public List<KeyRange> unreadable() throws EtcdException, InterruptedException {
+        return ByteRange.ALL.without(calls.readableOf(ByteRange.ALL));
     }
 
     @Override
@@ -220,7 +232,7 @@ public final class V3Client implements ClusterClient, KeyHistory, SubtreeListing
         List<KeyNode> nodes = new ArrayList<>();
         for (int i = 0; i < responses.size(); i++) {
             for (KeyValue pair : responses.get(i).getKvsList()) {
-                nodes.add(Pairs.key(readable.get(i), pair, Optional.empty()));
+                nodes.add(Pairs.withValue(readable.get(i), pair, Optional.empty()));
             }
         }
         return nodes;

@@ -1,0 +1,104 @@
+package io.e3fx.app.changes;
+
+import io.e3fx.app.fx.Texts;
+import io.e3fx.launcher.client.Key;
+import io.e3fx.launcher.client.Write;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** What an operation does, in keys. Every confirmation and result of a task takes its words from here. Immutable. */
+public record KeyTally(Map<Effect, Integer> counts) {
+    /** No change. */
+    public static final KeyTally NONE = new KeyTally(Map.of());
+
+    /** What is counted, in the order in which it is named. */
+    public enum Effect {
+        MOVE,
+        CREATE,
+        UPDATE,
+        DELETE,
+        /** A directory is deleted with an unknown number of keys. */
+        DELETE_TREE,
+        /** A v2 directory itself is written. It is named only if nothing else happens. */
+        DIRECTORY
+    }
+
+    public KeyTally {
+        counts = Map.copyOf(counts);
+    }
+
+    /** One effect on so many keys. */
+    public static KeyTally of(Effect effect, int count) {
+        return count == 0 ? NONE : new KeyTally(Map.of(effect, count));
+    }
+
+    /**
+     * The effects of the writes of one group.
+     *
+     * @param treeKeyCounts how many keys the deleted directories have, where that is known
+     */
+    public static KeyTally of(List<Write> writes, Map<Key, Integer> treeKeyCounts) {
+        return writes.stream()
+                .map(write -> of(write, treeKeyCounts))
+                .reduce(NONE, KeyTally::and)
+                .asGroup();
+    }
+
+    private static KeyTally of(Write write, Map<Key, Integer> treeKeyCounts) {
+        return switch (write) {
+            case Write.Create _, Write.CreateInOrder _ -> of(Effect.CREATE, 1);
+            case Write.Set _, Write.Update _, Write.Swap _, Write.Refresh _ -> of(Effect.UPDATE, 1);
+            case Write.Delete _, Write.DeleteIf _ -> of(Effect.DELETE, 1);
+            case Write.DeleteTree tree -> {
+                int keys = treeKeyCounts.getOrDefault(tree.key(), 0);
+                yield keys > 0 ? of(Effect.DELETE, keys) : of(Effect.DELETE_TREE, 1);
+            }
+            case Write.CreateDirectory _, Write.SetDirectory _, Write.UpdateDirectory _, Write.DeleteDirectory _ ->
+                of(Effect.DIRECTORY, 1);
+        };
+    }
+
+    /** One put and one delete that are applied together move a key, and may replace another one. */
+    KeyTally asGroup() {
+        boolean isMove = count(Effect.DELETE) == 1 && count(Effect.CREATE) + count(Effect.UPDATE) == 1;
+        return isMove ? of(Effect.MOVE, 1).and(of(Effect.UPDATE, count(Effect.UPDATE))) : this;
+    }
+
+    /** The sum of both. */
+    public KeyTally and(KeyTally other) {
+        Map<Effect, Integer> sum = new EnumMap<>(Effect.class);
+        sum.putAll(counts);
+        other.counts.forEach((effect, count) -> sum.merge(effect, count, Integer::sum));
+        sum.values().removeIf(count -> count == 0);
+        return new KeyTally(sum);
+    }
+
+    /** How many keys have this effect. */
+    public int count(Effect effect) {
+        return counts.getOrDefault(effect, 0);
+    }
+
+    /** What will happen: "Create 1 key, delete 2 keys". */
+    public String planned(Texts texts) {
+        return text("", texts);
+    }
+
+    /** What has happened: "Created 1 key, deleted 2 keys". */
+    public String done(Texts texts) {
+        return text(".done", texts);
+    }
+
+    private String text(String tense, Texts texts) {
+        String text = counts.isEmpty()
+                ? texts.get("tally.none" + tense)
+                : Stream.of(Effect.values())
+                        .filter(effect -> count(effect) > 0 && (effect != Effect.DIRECTORY || counts.size() == 1))
+                        .map(effect -> texts.get("tally." + effect + tense, count(effect)))
+                        .collect(Collectors.joining(texts.get("tally.between")));
+        return text.substring(0, 1).toUpperCase(Locale.ROOT) + text.substring(1);
+    }
+}

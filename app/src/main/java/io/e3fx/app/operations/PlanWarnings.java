@@ -1,0 +1,43 @@
+package io.e3fx.app.operations;
+
+import io.e3fx.app.fx.Texts;
+import io.e3fx.launcher.client.KeyRange;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** What a preview says about the ranges that a plan could not read and the leases that it does not keep. */
+public final class PlanWarnings {
+
+    private static final int MAX_NAMED_RANGES = 6;
+
+    private PlanWarnings() {}
+
+    /** The ranges that were not read; empty if there are none. */
+    public static String unreadable(TransferPlan plan, Texts texts) {
+        return texts.join(
+                ranges("plan.unreadable.source", plan.unreadable().source(), texts),
+                ranges("plan.unreadable.target", plan.unreadable().target(), texts));
+    }
+
+    private static String ranges(String name, List<KeyRange> ranges, Texts texts) {
+        String named =
+                ranges.stream().limit(MAX_NAMED_RANGES).map(KeyRange::toString).collect(Collectors.joining(", "));
+        return ranges.isEmpty()
+                ? ""
+                : texts.get(name, ranges.size(), ranges.size() > MAX_NAMED_RANGES ? named + ", \u2026" : named);
+    }
+
+    /** All warnings as one paragraph; empty if there are none. */
+    public static String of(TransferPlan plan, Texts texts) {
+        int unrenewed = plan.unrenewedCount();
+        int detached = plan.detachedCount();
+        return texts.join(
+                unreadable(plan, texts),
+                unrenewed == 0
+                        ? ""
+                        : texts.get(
+                                plan.kind() == Transfer.Kind.FROM_SNAPSHOT ? "snapshot.leasesGone" : "plan.unrenewed",
+                                unrenewed),
+                detached == 0 ? "" : texts.get("plan.detached", detached));
+    }
+}

@@ -1,0 +1,22 @@
+package io.e3fx.launcher.client;
+
+/**
+ * A half-open range of v3 keys.
+ *
+ * @param end the first key after the range; empty if the range has no upper bound
+ */
+public record KeyRange(Bytes from, Bytes end) {
+    /** Whether the key is in this range. */
+    public boolean contains(Key key) {
+        return key.bytes().compareTo(from) >= 0 && (end.isEmpty() || key.bytes().compareTo(end) < 0);
+    }
+
+    /** A single key, or the bounds as {@code etcdctl role get} prints them. */
+    @Override
+    public String toString() {
+        if (end.equals(from.concat(Bytes.of(new byte[1])))) {
+            return from.toString();
+        }
+        return "[" + (from.isEmpty() ? from.quoted() : from) + ", " + (end.isEmpty() ? "\u2026" : end) + ")";
+    }
+}

@@ -29,6 +29,7 @@ public final class OneMember implements AutoCloseable {
     private final int clientPort;
     private final int peerPort = FreePorts.next();
     private final String advertised;
+    private final String advertisedPeer;
     private final Optional<Certificates> certificates;
     private Process process;
 
@@ -43,6 +44,18 @@ public final class OneMember implements AutoCloseable {
     private OneMember(
             List<String> program, Path folder, int cablePort, int clientPort, Optional<Certificates> certificates)
             throws IOException {
+        this(program, folder, cablePort, clientPort, certificates, Optional.empty());
+    }
+
+    private OneMember(
+            List<String> program,
+            Path folder,
+            int cablePort,
+            int clientPort,
+            Optional<Certificates> certificates,
+            Optional<OneMember> original)
+            throws IOException {
+        this.advertisedPeer = original.map(member -> member.advertisedPeer).orElse("http://127.0.0.1:" + peerPort);
         this.certificates = certificates;
         this.program = program;
         this.clientPort = clientPort;
@@ -110,6 +123,11 @@ public final class OneMember implements AutoCloseable {
     /** The same that tells clients another port of this machine than the one it listens on. */
     public static OneMember ofOurs(Path folder, int advertisedPort) throws IOException {
         return new OneMember(ours(), folder, advertisedPort);
+    }
+
+    /** Starts a separate cluster with the same cluster and member IDs. */
+    public OneMember twin(Path other) throws IOException {
+        return new OneMember(program, other, 0, FreePorts.next(), certificates, Optional.of(this));
     }
 
     /** Where it listens. */
@@ -224,9 +242,9 @@ public final class OneMember implements AutoCloseable {
                 "--listen-peer-urls",
                 peer,
                 "--initial-advertise-peer-urls",
-                peer,
+                advertisedPeer,
                 "--initial-cluster",
-                "one=" + peer));
+                "one=" + advertisedPeer));
         certificates.ifPresent(files -> command.addAll(files.memberFlags()));
         ProcessBuilder builder = new ProcessBuilder(command);
         builder.environment().keySet().removeIf(name -> name.startsWith("ETCD_"));

@@ -15,7 +15,9 @@ final class AdvertisedUrls {
 
     AdvertisedUrls(ClusterAccess access, ClusterClient client) {
         this.entered = access.endpoints().getFirst();
-        this.locator = new MemberLocator(access, MemberLocator.Prober.of(client, InstantSource.system()));
+        // The check reads no keys, so it leaves the search for twins to the session.
+        this.locator = new MemberLocator(
+                access, MemberLocator.Prober.of(client, InstantSource.system()), (_, _) -> TwinCheck.Verdict.PLAUSIBLE);
     }
 
     /**

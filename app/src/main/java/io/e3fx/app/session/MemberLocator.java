@@ -28,6 +28,7 @@ import java.util.stream.Stream;
  *   <li>Any other member is where the {@link AddressMap} says, or at a URL that it advertises.
  *   <li>A loopback or wildcard URL counts only if the member shares its machine with one that responds at an entered address
  *       on the host and port that it advertises: then no port mapping lies between here and that machine.
+ *   <li>Once a {@link TwinCheck} has found another cluster at an advertised URL, only entered and mapped addresses count.
  * </ol>
  *
  * <p>Behind an SSH tunnel, entered and advertised addresses are both those of the SSH host, so the same rules hold. Used by one
@@ -91,6 +92,7 @@ final class MemberLocator {
 
     private final ClusterAccess access;
     private final Prober prober;
+    private final TwinCheck twins;
 
     /** The member that responded last at each entered address. */
     private final Map<Endpoint, Member> anchors = new HashMap<>();
@@ -100,7 +102,14 @@ final class MemberLocator {
 
     private final Map<String, Endpoint> lastAddresses = new HashMap<>();
 
-    MemberLocator(ClusterAccess access, Prober prober) {
+    /** Addresses that the user has mapped, or that have passed the {@link TwinCheck}. */
+    private final Set<Endpoint> admitted;
+
+    private boolean hasFoundTwin;
+
+    MemberLocator(ClusterAccess access, Prober prober, TwinCheck twins) {
+        this.twins = twins;
+        this.admitted = new HashSet<>(access.addresses().reachable().values());
         this.access = access;
         this.prober = prober;
     }
@@ -111,14 +120,18 @@ final class MemberLocator {
         Round round = new Round(List.of(), responses);
         probe(Stream.concat(access.endpoints().stream(), members.stream().flatMap(this::lastAddress)), responses);
         access.endpoints().forEach(entered -> round.at(entered).ifPresent(found -> anchor(entered, found, members)));
+        Optional<Endpoint> reference = Stream.concat(access.endpoints().stream(), responses.keySet().stream())
+                .filter(trusted -> round.at(trusted).isPresent())
+                .findFirst();
         // Until an entered address responds, any member may be the one that is there.
-        if (!anchors.isEmpty() || responses.values().stream().anyMatch(Optional::isPresent)) {
-            probe(
-                    members.stream()
-                            .map(member -> new Candidates(member, candidates(member, members)))
-                            .filter(each -> each.find(round).isEmpty())
-                            .flatMap(each -> each.addresses().stream()),
-                    responses);
+        if (reference.isPresent() || !anchors.isEmpty()) {
+            List<Endpoint> untried = members.stream()
+                    .map(member -> new Candidates(member, candidates(member, members)))
+                    .filter(each -> each.find(round).isEmpty())
+                    .flatMap(each -> each.addresses().stream())
+                    .filter(address -> !responses.containsKey(address))
+                    .toList();
+            probe(admit(untried, reference), responses);
         }
         List<Location> locations = members.stream()
                 .map(member -> locate(new Candidates(member, candidates(member, members)), round))
@@ -129,6 +142,26 @@ final class MemberLocator {
                     .ifPresent(address -> lastAddresses.put(location.member().id(), address)));
         }
         return new Round(locations, Map.copyOf(responses));
+    }
+
+    /** The addresses that may be probed now. Unless members are reached where they say, each is checked for a twin first. */
+    private Stream<Endpoint> admit(List<Endpoint> addresses, Optional<Endpoint> reference) throws InterruptedException {
+        if (access.endpoints().stream().anyMatch(this::isAdvertised)) {
+            return addresses.stream();
+        }
+        if (reference.isPresent()) {
+            List<Endpoint> unchecked = addresses.stream()
+                    .filter(address -> !admitted.contains(address))
+                    .toList();
+            List<TwinCheck.Verdict> verdicts = FanOut.poll(unchecked, address -> twins.check(reference.get(), address));
+            hasFoundTwin |= verdicts.contains(TwinCheck.Verdict.TWIN);
+            for (int i = 0; i < unchecked.size(); i++) {
+                if (!hasFoundTwin && verdicts.get(i) == TwinCheck.Verdict.PLAUSIBLE) {
+                    admitted.add(unchecked.get(i));
+                }
+            }
+        }
+        return addresses.stream().filter(admitted::contains);
     }
 
     private Stream<Endpoint> lastAddress(Member member) {
@@ -242,8 +275,11 @@ final class MemberLocator {
         Optional<Endpoint> entered = access.endpoints().stream()
                 .filter(address -> Hosts.isSame(url, address))
                 .findFirst();
-        if (entered.isPresent() || !Hosts.isRelative(url.host())) {
-            return entered.or(() -> Optional.of(url));
+        if (entered.isPresent() || hasFoundTwin) {
+            return entered;
+        }
+        if (!Hosts.isRelative(url.host())) {
+            return Optional.of(url);
         }
         Stream<Endpoint> sameMachine = access.endpoints().stream().filter(address -> isOnMachineOf(member, address));
         return Hosts.isWildcard(url.host())
@@ -258,9 +294,16 @@ final class MemberLocator {
     private boolean isOnMachineOf(Member member, Endpoint entered) {
         Member anchor = anchors.get(entered);
         return anchor != null
-                && !shared.contains(entered)
-                && advertised(anchor).stream().anyMatch(url -> isDirect(url, entered))
+                && isAdvertised(entered)
                 && peerHosts(anchor).anyMatch(host -> peerHosts(member).anyMatch(host::equals));
+    }
+
+    /** Whether the member at an entered address advertises that host and port. */
+    private boolean isAdvertised(Endpoint entered) {
+        Member anchor = anchors.get(entered);
+        return anchor != null
+                && !shared.contains(entered)
+                && advertised(anchor).stream().anyMatch(url -> isDirect(url, entered));
     }
 
     private static boolean isDirect(Endpoint url, Endpoint entered) {

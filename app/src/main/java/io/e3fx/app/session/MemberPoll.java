@@ -67,6 +67,7 @@ final class MemberPoll implements Runnable {
             ClusterClient client,
             ClusterAccess access,
             WatchLoop watch,
+            TwinCheck twins,
             PeerConnections.Metrics metrics,
             ExecutorService executor,
             InstantSource clock,
@@ -78,7 +79,7 @@ final class MemberPoll implements Runnable {
         this.found = found;
         this.executor = executor;
         this.sink = sink;
-        this.locator = new MemberLocator(access, MemberLocator.Prober.of(client, clock));
+        this.locator = new MemberLocator(access, MemberLocator.Prober.of(client, clock), twins);
         this.silentMembers = new SilentMembers(metrics, clock);
     }
 

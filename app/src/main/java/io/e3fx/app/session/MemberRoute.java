@@ -24,7 +24,7 @@ public record MemberRoute(Kind kind, List<URI> advertised, Report report) {
         ADVERTISED,
         /** Only an address that the user entered, and that it does not advertise. */
         ENTERED,
-        /** None: it advertises a loopback or wildcard URL, which may lead to another server from here. */
+        /** None: its URLs may lead to another server from here, as loopback and wildcard URLs do. */
         AMBIGUOUS,
         /** None: it advertises only Unix sockets, or URLs without TLS to a connection that uses TLS. */
         UNSUPPORTED

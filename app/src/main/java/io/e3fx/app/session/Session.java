@@ -42,6 +42,7 @@ public final class Session implements KeyspaceSession, RawRequests {
     private final ConnectionWriteRule writeRule;
     private final ClusterClient client;
     private final ClusterClient pollClient;
+    private final ClusterClient anyClusterClient;
     private final V2Client http;
     private final ExecutorService executor;
     private final KeyAccess keys;
@@ -87,6 +88,12 @@ public final class Session implements KeyspaceSession, RawRequests {
                 access,
                 options.withLimits(ClientLimits.defaults().withTimeouts(POLL_CONNECT, POLL_ANSWER))
                         .withListener(new RequestLog(LoggedRequest.Origin.POLL, clock, requests)));
+        this.anyClusterClient = Clients.open(
+                access,
+                access.anyCluster()
+                        .withWriting(writeRule)
+                        .withLimits(ClientLimits.defaults().withTimeouts(POLL_CONNECT, POLL_ANSWER))
+                        .withListener(new RequestLog(LoggedRequest.Origin.POLL, clock, requests)));
         this.http = client instanceof V2Client same
                 ? same
                 : Clients.v2(
@@ -109,6 +116,7 @@ public final class Session implements KeyspaceSession, RawRequests {
                 pollClient,
                 access,
                 watch,
+                TwinCheck.of(anyClusterClient),
                 member -> probes.readMetrics(member, POLL_ANSWER),
                 executor,
                 clock,
@@ -298,6 +306,7 @@ public final class Session implements KeyspaceSession, RawRequests {
         executor.shutdownNow();
         writeProbe.close();
         pollClient.close();
+        anyClusterClient.close();
         client.close();
         http.close();
         tunnel.close();

@@ -6,7 +6,13 @@ import io.e3fx.app.CuttableProxy;
 import io.e3fx.app.OneMember;
 import io.e3fx.app.session.MemberView.Standing;
 import io.e3fx.launcher.client.ApiVersion;
+import io.e3fx.launcher.client.Bytes;
+import io.e3fx.launcher.client.ClientOptions;
 import io.e3fx.launcher.client.Endpoint;
+import io.e3fx.launcher.client.Key;
+import io.e3fx.launcher.client.Ttl;
+import io.e3fx.launcher.client.Write;
+import io.e3fx.launcher.client.v3.V3Client;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
@@ -43,6 +49,24 @@ class MemberAddressesIT {
                 assertThat(session.endpoints()).containsExactly(entered);
                 assertThat(session.writeProbe().orElseThrow().endpoints()).containsExactly(entered);
             }
+        }
+    }
+
+    @Test
+    @Timeout(120)
+    void aTwinIsToldFromASecondAddressByItsRevision(@TempDir Path folder) throws Exception {
+        try (OneMember member = OneMember.ofEtcd(folder.resolve("member")).awaitServing();
+                OneMember twin = member.twin(folder.resolve("twin")).awaitServing();
+                V3Client client = new V3Client(Endpoint.parseList(twin.url()), ClientOptions.defaults())) {
+            var _ = client.write(new Write.Create(Key.of("/a"), Bytes.of("1"), Ttl.NONE));
+            Endpoint entered = Endpoint.parse(member.url());
+            Endpoint other = Endpoint.parse(twin.url());
+            TwinCheck twins = TwinCheck.of(client);
+
+            assertThat(twins.check(entered, other)).isEqualTo(TwinCheck.Verdict.TWIN);
+            assertThat(twins.check(other, entered)).isEqualTo(TwinCheck.Verdict.TWIN);
+            assertThat(twins.check(entered, Endpoint.parse("localhost:" + member.port())))
+                    .isEqualTo(TwinCheck.Verdict.PLAUSIBLE);
         }
     }
 

@@ -26,6 +26,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class MemberLocatorTest {
 
     private final Map<String, String> servers = new ConcurrentHashMap<>();
+    private final Set<String> twins = ConcurrentHashMap.newKeySet();
     private final Set<String> probed = ConcurrentHashMap.newKeySet();
 
     @ParameterizedTest
@@ -99,7 +100,7 @@ class MemberLocatorTest {
         AddressMap map = new AddressMap(Map.of(
                 Endpoint.parse("localhost:1"), Endpoint.parse("here:3"),
                 Endpoint.parse("localhost:2"), Endpoint.parse("here:2")));
-        MemberLocator locator = new MemberLocator(access("here:1").with(map), this::probe);
+        MemberLocator locator = new MemberLocator(access("here:1").with(map), this::probe, this::check);
 
         assertThat(responding(
                         locator, List.of(member("a", "a", "localhost:1"), member("b", "b", "b:1", "localhost:2"))))
@@ -144,6 +145,29 @@ class MemberLocatorTest {
         assertThat(responding(locator, members)).containsExactly("a:1", "balancer:1");
     }
 
+    @Test
+    void oneTwinRulesOutAllAdvertisedUrls() throws Exception {
+        servers.putAll(Map.of("tunnel:1", "a", "b:1", "b", "c:1", "c"));
+        twins.add("b:1");
+        List<Member> members = List.of(member("a", "a", "a:1"), member("b", "b", "b:1"), member("c", "c", "c:1"));
+        MemberLocator locator = locator("tunnel:1");
+
+        assertThat(responding(locator, members)).containsExactly("tunnel:1", "-", "-");
+        twins.clear();
+        assertThat(locator.locate(members).locations())
+                .extracting(Location::route)
+                .containsExactly(Kind.ENTERED, Kind.AMBIGUOUS, Kind.AMBIGUOUS);
+        assertThat(probed).containsExactly("tunnel:1");
+    }
+
+    private TwinCheck.Verdict check(Endpoint entered, Endpoint advertised) {
+        assertThat(servers).containsKey(entered.authority());
+        if (!servers.containsKey(advertised.authority())) {
+            return TwinCheck.Verdict.SILENT;
+        }
+        return twins.contains(advertised.authority()) ? TwinCheck.Verdict.TWIN : TwinCheck.Verdict.PLAUSIBLE;
+    }
+
     private List<String> responding(MemberLocator locator, List<Member> members) throws InterruptedException {
         return locator.locate(members).locations().stream()
                 .map(location -> location.response()
@@ -154,7 +178,7 @@ class MemberLocatorTest {
     }
 
     private MemberLocator locator(String entered) {
-        return new MemberLocator(access(entered), this::probe);
+        return new MemberLocator(access(entered), this::probe, this::check);
     }
 
     private static ClusterAccess access(String entered) {

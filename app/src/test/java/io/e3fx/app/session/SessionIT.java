@@ -219,7 +219,15 @@ class SessionIT {
         }))) {
             WatchLoop watch = new WatchLoop(other, Key.ROOT, new ClusterIdentity("/"), _ -> {}, InstantSource.system());
             MemberPoll poll = new MemberPoll(
-                    other, access, watch, _ -> Optional.empty(), interrupted, InstantSource.system(), _ -> {}, _ -> {});
+                    other,
+                    access,
+                    watch,
+                    TwinCheck.of(other),
+                    _ -> Optional.empty(),
+                    interrupted,
+                    InstantSource.system(),
+                    _ -> {},
+                    _ -> {});
             poll.run();
             assertThat(Thread.interrupted()).as("told to its thread").isTrue();
         }

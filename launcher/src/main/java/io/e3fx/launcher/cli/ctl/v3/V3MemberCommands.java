@@ -35,6 +35,7 @@ import java.util.stream.Collectors;
 
 /** {@code member}, {@code endpoint} and {@code move-leader}: the members and their state. */
 final class V3MemberCommands {
+    private static final String NO_UNIX_SOCKETS = "Unix sockets are not supported";
 
     private static final String NO_ID = "member ID is not provided";
 
@@ -177,8 +178,19 @@ final class V3MemberCommands {
             return session.endpoints();
         }
         return session.ask(V3Method.MEMBERS, MemberListRequest.newBuilder()).getMembersList().stream()
-                .flatMap(member -> member.getClientURLsList().stream())
+                .flatMap(member -> clientUrls(member.getClientURLsList()).stream())
                 .toList();
+    }
+
+    /** Omits Unix sockets, unless the member has no other URL: then it must not pass as healthy. */
+    static List<String> clientUrls(List<String> advertised) {
+        List<String> supported =
+                advertised.stream().filter(url -> !isUnixSocket(url)).toList();
+        return supported.isEmpty() ? advertised : supported;
+    }
+
+    private static boolean isUnixSocket(String url) {
+        return url.startsWith("unix:") || url.startsWith("unixs:");
     }
 
     static void health(V3Session session) throws EtcdException, V3CommandException, InterruptedException {
@@ -220,9 +232,11 @@ final class V3MemberCommands {
             throws V3CommandException, InterruptedException {
         RangeRequest.Builder request = RangeRequest.newBuilder().setKey(ByteString.copyFromUtf8("health"));
         long began = System.nanoTime();
-        String problem = "";
+        String problem = isUnixSocket(endpoint) ? NO_UNIX_SOCKETS : "";
         try {
-            session.askAt(endpoint, V3Method.RANGE, request);
+            if (problem.isEmpty()) {
+                session.askAt(endpoint, V3Method.RANGE, request);
+            }
         } catch (RefusedException e) {
             problem = V3Session.problem(e);
             problem = problem.equals("etcdserver: permission denied") ? "" : problem;
@@ -262,18 +276,23 @@ final class V3MemberCommands {
                 : health.text("endpoint") + " is unhealthy: failed to commit proposal: " + health.text("error");
     }
 
+    private static void statusFailed(String endpoint, String problem, V3Session session) {
+        session.console().err().println("Failed to get the status of endpoint " + endpoint + " (" + problem + ")");
+    }
+
     static void status(V3Session session) throws EtcdException, V3CommandException, InterruptedException {
         List<EndpointStatus> all = new ArrayList<>();
         List<String> endpoints = endpoints(session);
         for (String endpoint : endpoints) {
+            if (isUnixSocket(endpoint)) {
+                statusFailed(endpoint, NO_UNIX_SOCKETS, session);
+                continue;
+            }
             try {
                 StatusResponse status = session.askAt(endpoint, V3Method.STATUS, StatusRequest.newBuilder());
                 all.add(new EndpointStatus(endpoint, status));
             } catch (EtcdException e) {
-                session.console()
-                        .err()
-                        .println(
-                                "Failed to get the status of endpoint " + endpoint + " (" + V3Session.problem(e) + ")");
+                statusFailed(endpoint, V3Session.problem(e), session);
             }
         }
         V3Output output = session.output();

@@ -111,8 +111,9 @@ class RealEtcdIT {
                 "saved", () -> driver.get(etcd.url() + "/v2/keys/keyboard/one").contains("\"value\":\"second\""));
 
         robot.push(KeyCode.ALT, KeyCode.DIGIT1).push(KeyCode.DELETE);
-        driver.await("the question", () -> hasFocus("#dialog-action"));
+        driver.await("the question", () -> hasFocus("#dialog-cancel"));
         assertThat(driver.shows("/keyboard/one")).isTrue();
+        driver.tabTo("#dialog-action");
         robot.push(KeyCode.SPACE);
         driver.await(
                 "deleted",

@@ -167,7 +167,8 @@ abstract class Scenarios {
 
         driver.press(KeyCode.ALT, KeyCode.DIGIT1);
         driver.press(KeyCode.DELETE);
-        driver.await("the question", () -> driver.hasFocus("#dialog-action"));
+        driver.await("the question", () -> driver.hasFocus("#dialog-cancel"));
+        driver.tabTo("#dialog-action");
         driver.press(KeyCode.SPACE);
         driver.await(
                 "curl does not see it any more",

@@ -180,7 +180,7 @@ abstract class V3Scenarios extends V3Window {
         driver.click("#maintenance-COMPACT");
         driver.await("the question", () -> driver.hasFocus("#maintenance-typed"));
         assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
-        driver.press(KeyCode.ENTER);
+        driver.click("#dialog-action");
         driver.await("done", () -> driver.showsPartly("Compacted up to revision 3. Defragment"));
         assertThat(ask("range", "{\"key\":\"%s\",\"revision\":\"2\"}".formatted(V3Curl.base64("/app/greeting"))))
                 .contains("compacted");

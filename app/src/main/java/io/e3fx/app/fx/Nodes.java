@@ -10,6 +10,7 @@ import javafx.scene.control.ContentDisplay;
 import javafx.scene.control.Label;
 import javafx.scene.control.MenuItem;
 import javafx.scene.control.Tooltip;
+import javafx.scene.input.MouseEvent;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Pane;
 import javafx.scene.layout.Priority;
@@ -57,6 +58,15 @@ public final class Nodes {
             }
         });
         return button;
+    }
+
+    /** Makes a button ignore the second click of a double-click, whose first click may have hit what was there before. */
+    public static void ignoreDoubleClicks(Button button) {
+        button.addEventFilter(MouseEvent.MOUSE_PRESSED, press -> {
+            if (press.getClickCount() > 1) {
+                press.consume();
+            }
+        });
     }
 
     /** A menu item whose text is shown literally. */

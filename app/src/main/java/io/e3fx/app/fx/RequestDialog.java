@@ -26,6 +26,7 @@ public abstract class RequestDialog {
     private final VBox content = new VBox();
     private final Button action;
     private final Node cancel;
+    private boolean isDestructive;
 
     /** A dialog whose action is the default button. */
     protected RequestDialog(Window owner, Icon icon, String title, String action, String cancel) {
@@ -50,10 +51,11 @@ public abstract class RequestDialog {
         action = (Button) dialog.getDialogPane().lookupButton(actionType);
         cancel = dialog.getDialogPane().lookupButton(cancelType);
         action.setId("dialog-action");
+        cancel.setId("dialog-cancel");
         action.getStyleClass().add(Styles.ACCENT);
         // Buttons of one size keep it when the text of one becomes longer.
         ButtonBar.setButtonUniformSize(action, false);
-        all.addEventFilter(KeyEvent.KEY_PRESSED, press -> {
+        dialog.getDialogPane().addEventFilter(KeyEvent.KEY_PRESSED, press -> {
             if (press.getCode() == KeyCode.ENTER && press.isShortcutDown() && !action.isDisabled()) {
                 press.consume();
                 send();
@@ -65,8 +67,13 @@ public abstract class RequestDialog {
         });
     }
 
-    /** Styles the action as one that destroys data. */
+    /** Marks the action as one that destroys data: the dialog never gives it the focus, and Enter does not run it. */
     protected final void markDestructive() {
+        isDestructive = true;
+        action.setDefaultButton(false);
+        if (action.isFocused()) {
+            cancel.requestFocus();
+        }
         action.getStyleClass().remove(Styles.ACCENT);
         action.getStyleClass().add(Styles.DANGER);
     }
@@ -88,10 +95,11 @@ public abstract class RequestDialog {
         }
         dialog.show();
         Dialogs.fit(dialog);
-        firstFocus().requestFocus();
+        Node first = firstFocus();
+        (isDestructive && first.equals(action) ? cancel : first).requestFocus();
     }
 
-    /** What has the focus when the dialog appears. */
+    /** What has the focus when the dialog appears; Cancel takes the place of a destructive action. */
     protected Node firstFocus() {
         return action;
     }

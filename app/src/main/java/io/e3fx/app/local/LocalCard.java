@@ -13,8 +13,10 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
+import javafx.scene.Scene;
 import javafx.scene.control.Button;
 import javafx.scene.control.CheckBox;
 import javafx.scene.control.Label;
@@ -79,6 +81,8 @@ public final class LocalCard extends VBox implements AutoCloseable {
                 "large-button");
         stop = Nodes.button(Icon.STOP, texts.get("local.stop"), model::stop);
         stop.setId("stop-local");
+        cancel.setId("cancel-local");
+        List.of(cancel, stop).forEach(Nodes::ignoreDoubleClicks);
         leftRunning = fact(Icon.INFO, texts.get("local.found"));
         keep = new CheckBox(texts.get("local.keep"));
         keep.setId("keep-running");
@@ -188,7 +192,12 @@ public final class LocalCard extends VBox implements AutoCloseable {
         LocalViewModel.Phase phase = model.phaseProperty().get();
         Optional<LocalViewModel.Failure> failure = model.failureProperty().get();
         boolean showsSteps = phase == LocalViewModel.Phase.STARTING || failure.isPresent();
-        Nodes.show(start, phase == LocalViewModel.Phase.STOPPED);
+        Optional<Node> focused = Optional.ofNullable(getScene())
+                .map(Scene::getFocusOwner)
+                .filter(node -> equals(node) || buttons.getChildren().contains(node));
+        // Start keeps its place while the cluster starts, so that Cancel does not appear under the pointer.
+        Nodes.show(start, phase == LocalViewModel.Phase.STOPPED || phase == LocalViewModel.Phase.STARTING);
+        start.setDisable(phase == LocalViewModel.Phase.STARTING);
         Nodes.show(choose, phase == LocalViewModel.Phase.STOPPED && failure.isEmpty());
         Nodes.show(cancel, phase == LocalViewModel.Phase.STARTING);
         Nodes.show(forget, phase == LocalViewModel.Phase.STOPPED && failure.isPresent());
@@ -208,15 +217,22 @@ public final class LocalCard extends VBox implements AutoCloseable {
                         .map(this::row)
                         .toList());
         failure.ifPresentOrElse(this::showFailure, banner::hide);
-        keepFocus();
+        focused.ifPresent(this::keepFocus);
     }
 
-    /** The focus of a button that goes is taken by the one that comes in its place. */
-    private void keepFocus() {
-        List<Node> all = buttons.getChildren();
-        if (all.stream().anyMatch(button -> button.isFocused() && !button.isVisible())) {
-            all.stream().filter(Node::isVisible).findFirst().ifPresent(Node::requestFocus);
+    /** The focus of a button that goes moves to Start or Open, or waits on the card: never on Cancel or Stop. */
+    private void keepFocus(Node focused) {
+        if (equals(focused) || !isUsable(focused)) {
+            Stream.<Node>of(start, show)
+                    .filter(LocalCard::isUsable)
+                    .findFirst()
+                    .orElse(this)
+                    .requestFocus();
         }
+    }
+
+    private static boolean isUsable(Node button) {
+        return button.isVisible() && !button.isDisabled();
     }
 
     private void showFailure(LocalViewModel.Failure failure) {

@@ -73,6 +73,7 @@ final class MaintenanceDialog extends RequestDialog {
                 String newest = Long.toString(model.newestIndex());
                 typed.setText(newest);
                 content().getChildren().add(field(context.texts().get("maintenance.COMPACT.field", newest), typed));
+                markDestructive();
             }
             case SNAPSHOT -> content().getChildren().add(fileField());
             case MOVE_LEADER -> {
@@ -95,8 +96,7 @@ final class MaintenanceDialog extends RequestDialog {
         return switch (kind) {
             case COMPACT, SNAPSHOT -> typed;
             case MOVE_LEADER -> next;
-            case RECLAIM -> cancelButton();
-            case DEFRAGMENT, DISARM -> action();
+            case RECLAIM, DEFRAGMENT, DISARM -> cancelButton();
         };
     }
 

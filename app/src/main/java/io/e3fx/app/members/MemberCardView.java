@@ -98,8 +98,9 @@ final class MemberCardView extends VBox {
         start.setId("start-" + memberName);
         stop.setId("stop-" + memberName);
         kill.setId("kill-" + memberName);
+        List.of(stop, kill).forEach(Nodes::ignoreDoubleClicks);
         role.setMinWidth(USE_PREF_SIZE);
-        HBox title = new HBox(name, role, Nodes.spacer(), wipe, start, stop, kill);
+        HBox title = new HBox(name, role, Nodes.spacer(), start, stop, kill);
         title.setAlignment(Pos.CENTER_LEFT);
         title.getStyleClass().add("member-title");
         HBox address = new HBox(url, copy, Nodes.spacer(), menu);
@@ -124,7 +125,7 @@ final class MemberCardView extends VBox {
                     model.heal(member);
                 },
                 texts);
-        getChildren().addAll(head, stats, failure, faults);
+        getChildren().addAll(head, stats, failure, wipe, faults);
         setFocusTraversable(false);
     }
 
@@ -148,7 +149,6 @@ final class MemberCardView extends VBox {
         failure.setText(card.failure().orElse(""));
         Nodes.show(failure, card.failure().isPresent());
         Nodes.show(stats, card.failure().isEmpty());
-        Nodes.show(wipe, card.failure().isPresent());
         showButtons(card);
         setAccessibleText(texts.get("member.accessible", memberName, look.word(), url.getText()));
     }
@@ -161,13 +161,25 @@ final class MemberCardView extends VBox {
                 .isPresent();
         boolean isStopped = process.filter(List.of(ProcessState.STOPPED, ProcessState.FAILED)::contains)
                 .isPresent();
-        Nodes.show(start, isLocal && isStopped);
-        Nodes.show(stop, isLocal && !isStopped);
-        Nodes.show(kill, isLocal && !isStopped);
         Nodes.show(menu, isLocal);
         menu.show(MemberCommand.possible(process, card.member().standing()));
-        stop.setDisable(!runs);
-        kill.setDisable(!runs);
+        // Each button keeps its place, so that none appears under the pointer that has just clicked another.
+        List.of(start, stop, kill).forEach(button -> Nodes.show(button, isLocal));
+        enable(start, isStopped);
+        enable(stop, runs);
+        enable(kill, runs);
+        enable(wipe, card.failure().isPresent());
+        Nodes.show(wipe, card.failure().isPresent());
+    }
+
+    /** JavaFX would pass the focus of a disabled button to the next one, which may be Kill. */
+    private void enable(Button button, boolean isEnabled) {
+        if (!isEnabled
+                && button.getScene() != null
+                && button.equals(button.getScene().getFocusOwner())) {
+            menu.requestFocus();
+        }
+        button.setDisable(!isEnabled);
     }
 
     private VBox stat(String name, Label value) {

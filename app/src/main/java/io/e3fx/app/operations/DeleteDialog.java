@@ -142,7 +142,6 @@ final class DeleteDialog extends RequestDialog {
         sentence.setText(say(counted));
         action().setDisable(counted instanceof Counted.Not && revision.isPresent());
         fit();
-        action().requestFocus();
     }
 
     private String uncounted(Problem problem) {

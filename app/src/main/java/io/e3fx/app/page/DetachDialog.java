@@ -17,6 +17,7 @@ final class DetachDialog extends RequestDialog {
     DetachDialog(Window owner, TtlRequests.Expiring leased, Texts texts, Runnable change) {
         super(owner, Icon.WARNING, texts.get("detach.title"), texts.get("detach.action"), texts.get("cancel"));
         this.change = change;
+        markDestructive();
         content().getChildren().add(sentence(warning(leased, texts)));
     }
 

@@ -28,6 +28,7 @@ final class ProductionDialog extends RequestDialog {
         this.change = change;
         markDestructive();
         word.setId("production-word");
+        word.setOnAction(_ -> send());
         Label sentence = Nodes.paragraph(texts.get("production.sentence", address), "dialog-sentence");
         Label path = Nodes.label(what, "dialog-path");
         path.setWrapText(true);

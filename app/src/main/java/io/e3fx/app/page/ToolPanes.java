@@ -21,7 +21,7 @@ import javafx.scene.layout.VBox;
 
 /**
  * The places of a cluster's tab where a {@link Tool} can put its views: full pages behind the navigation rail, sections of the
- * Cluster page, panes in the drawer of the Keys page, and banners above every page. IDs are unique across all of them.
+ * Cluster page, panes in the drawer of the Keys page, and banners on every page. IDs are unique across all of them.
  * Content that is not shown is not in the scene graph, so {@code getScene() == null} means hidden.
  */
 public final class ToolPanes extends BorderPane {
@@ -64,9 +64,14 @@ public final class ToolPanes extends BorderPane {
         VBox rail = new VBox();
         rail.getStyleClass().add("rail");
         StackPane page = holder();
+        BorderPane body = stack(head, page);
         pages = new Deck(rail, content -> {
-            // Above the banners, so that one that appears or disappears does not move the tabs under the pointer.
-            head.setCenter(content.equals(section) ? tabs : null);
+            boolean isCluster = content.equals(section);
+            head.setCenter(isCluster ? tabs : null);
+            // Killing a member raises a banner, which must not move the members' buttons under the pointer.
+            head.setBottom(null);
+            body.setBottom(isCluster ? banners : null);
+            head.setBottom(isCluster ? null : banners);
             page.getChildren().setAll(content);
         });
         addPage(KEYS, texts.get("page.keys"), Icon.KEY, drawer);
@@ -74,7 +79,6 @@ public final class ToolPanes extends BorderPane {
             addPage(CLUSTER, texts.get("page.cluster"), Icon.CLUSTER, section);
         }
 
-        BorderPane body = stack(new VBox(head, banners), page);
         body.setMinWidth(0);
         setLeft(rail);
         setCenter(body);
@@ -119,12 +123,12 @@ public final class ToolPanes extends BorderPane {
         sections.add(id, button, content);
     }
 
-    /** Puts a node at the top of every page, above the tabs of the Cluster page and the banners. */
+    /** Puts a node at the top of every page, above the tabs of the Cluster page. */
     public void setStrip(Node strip) {
         head.setTop(strip);
     }
 
-    /** Puts a node above the content of every page, below those that are there. It takes no space while it is not managed. */
+    /** Puts a node above the content of every page, but below that of the Cluster page. It takes no space while it is not managed. */
     public void addBanner(Node banner) {
         banners.getChildren().add(banner);
     }

@@ -47,6 +47,7 @@ public final class RequestRunDialog {
     private final Label status = Nodes.label("", "field-name");
     private final TextArea answer = new FormArea();
     private final Button send;
+    private final Node close;
     private Optional<RawRequest> ready = Optional.empty();
     private Subscription running = Subscription.EMPTY;
 
@@ -74,6 +75,7 @@ public final class RequestRunDialog {
         dialog.getDialogPane().getStyleClass().addAll("request-dialog", "run-dialog");
         dialog.getDialogPane().getButtonTypes().setAll(sendType, closeType);
         send = (Button) dialog.getDialogPane().lookupButton(sendType);
+        close = dialog.getDialogPane().lookupButton(closeType);
         send.setId("run-send");
         send.getStyleClass().add(Styles.ACCENT);
         send.addEventFilter(ActionEvent.ACTION, press -> {
@@ -104,7 +106,8 @@ public final class RequestRunDialog {
         show("run.replay.title");
         prepare(again);
         notes.setText(texts.get(again.isRead() ? "run.replay.read" : "run.replay.write"));
-        send.requestFocus();
+        send.setDefaultButton(again.isRead());
+        (again.isRead() ? send : close).requestFocus();
     }
 
     private void show(String title, Node... first) {

@@ -25,6 +25,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
 import javafx.scene.Scene;
+import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.TextArea;
 import javafx.scene.input.KeyCode;
@@ -111,6 +112,17 @@ class DialogsTest {
         robot.interact(() -> new DeleteDialog(stage, List.of(directory), keys, context, actions).show());
         assertThat(robot.lookup("#delete-sentence").queryLabeled().getText())
                 .contains("10,001 keys", "nothing in that directory is deleted");
+    }
+
+    @Test
+    void deleteIsNeitherFocusedNorDefaultAfterCounting(FxRobot robot) {
+        keys.put("/d/a", "1");
+        KeyNode directory = keys.node("/d").orElseThrow();
+        robot.interact(() -> new DeleteDialog(stage, List.of(directory), keys, context, new Nothing()).show());
+        Button delete = robot.lookup("#dialog-action").queryButton();
+        assertThat(delete.getText()).isEqualTo("Delete 1 key");
+        assertThat(delete.isDefaultButton()).isFalse();
+        assertThat(delete.getScene().getFocusOwner().getId()).isEqualTo("dialog-cancel");
     }
 
     private record Nothing(OptionalLong current) implements DeleteDialog.Actions {

@@ -38,6 +38,23 @@ class ToolPanesTest {
     }
 
     @Test
+    void bannerDoesNotMoveTheContentOfTheClusterPage(FxRobot robot) {
+        Region cards = new StackPane();
+        robot.interact(() -> {
+            panes.addClusterSection("cards", "Cards", cards);
+            panes.open("cards");
+        });
+        double top = cards.localToScene(0, 0).getY();
+        robot.interact(() -> {
+            remark.setMinHeight(60);
+            panes.addBanner(remark);
+            page.layout();
+        });
+        assertThat(remark.getScene()).isNotNull();
+        assertThat(cards.localToScene(0, 0).getY()).isEqualTo(top);
+    }
+
+    @Test
     void anOpenPaneIsAsHighAsBeforeWhenRemarksAboveHaveComeAndGone(FxRobot robot) {
         robot.interact(() -> panes.open("test"));
         double height = height();

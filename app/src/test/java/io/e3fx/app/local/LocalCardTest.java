@@ -15,6 +15,8 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
+import javafx.geometry.Bounds;
+import javafx.scene.Node;
 import javafx.scene.Scene;
 import javafx.scene.control.CheckBox;
 import javafx.scene.control.Labeled;
@@ -53,6 +55,24 @@ class LocalCardTest {
         robot.interact(model::close);
         control.close();
         executor.close();
+    }
+
+    @Test
+    void cancelTakesNeitherThePlaceNorTheFocusOfStart(FxRobot robot) {
+        robot.interact(() -> {
+            Node start = card.lookup("#start-local");
+            Bounds before = start.localToScene(start.getLayoutBounds());
+            start.requestFocus();
+
+            model.start(opened::add);
+            card.applyCss();
+            card.layout();
+
+            Node cancel = card.lookup("#cancel-local");
+            assertThat(cancel.isVisible()).isTrue();
+            assertThat(cancel.localToScene(cancel.getLayoutBounds()).getMinX()).isGreaterThan(before.getMaxX());
+            assertThat(card.getScene().getFocusOwner()).isEqualTo(card);
+        });
     }
 
     @Test

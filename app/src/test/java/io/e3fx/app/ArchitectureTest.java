@@ -36,7 +36,7 @@ class ArchitectureTest {
             files: formats
             text: fx kubernetes
             ssh:
-            session: ssh
+            session: kubernetes ssh
             terminal: session ssh
             compare: formats fx kubernetes text
             value: formats fx kubernetes text

@@ -78,15 +78,18 @@ abstract class SecuredScenarios {
                     List.of("--" + parts[0], certificates.file(parts[1]).toString()));
         }
         put("/registry/pods/default/web", "a pod");
+        put("/registry/secrets/default/web", "k8s:enc:aescbc:v1:key1:data");
         showDialog();
         enter(certificates);
         driver.press(KeyCode.ENTER);
         driver.await("live", Scenarios.START, () -> driver.shows("Live"));
-        driver.await("the mark", () -> driver.count("#read-only") == 1);
+        driver.await("the mark", () -> driver.count("#lift-guard") == 1);
         driver.reveal("/registry/pods/default/web");
         driver.await("the value", () -> driver.value().equals("a pod"));
-        driver.tabTo("#allow-writing");
+        driver.tabTo("#lift-guard");
         driver.press(KeyCode.SPACE);
+        driver.click("#dialog-action");
+        driver.await("the guard is lifted", () -> driver.isUsable("#edit"));
         edit("another pod");
         driver.await("saved", () -> curl().get("/registry/pods/default/web").equals("another pod"));
     }

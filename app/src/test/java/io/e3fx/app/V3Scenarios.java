@@ -9,8 +9,7 @@ import io.e3fx.app.members.MaintenanceTool;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.search.SearchTool;
 import io.e3fx.app.session.ClusterAccess;
-import io.e3fx.app.session.KeyspaceSession;
-import io.e3fx.app.session.RunResult;
+import io.e3fx.app.session.KeyAccess;
 import io.e3fx.app.session.WriteCaution;
 import io.e3fx.app.session.WriteResult;
 import io.e3fx.launcher.client.ApiVersion;
@@ -19,11 +18,9 @@ import io.e3fx.launcher.client.Endpoint;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.Ttl;
 import io.e3fx.launcher.client.Write;
-import io.e3fx.launcher.client.http.RawRequest;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import javafx.scene.input.Clipboard;
 import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.Test;
@@ -378,30 +375,34 @@ abstract class V3Scenarios extends V3Window {
     }
 
     @Test
-    void theKeysOfKubernetesAreOnlyReadUntilSomebodyAllowsMore() throws Exception {
-        put("/registry/pods/default/web", "a pod");
-        open(ClusterAccess.of(Endpoint.parseList(member.url())).with(ApiVersion.V3));
-        driver.await("the mark", () -> driver.count("#read-only") == 1);
-        driver.reveal("/registry/pods/default/web");
-        driver.await("the value", () -> driver.value().equals("a pod"));
+    void guardsKubernetesKeysThatAppearLaterButNotMaintenance() throws Exception {
+        put("/registry/services/web", "not Kubernetes");
+        connect();
+        KeyAccess keys = driver.workspace().cluster().access();
+        Write write = new Write.Set(Key.of("/x"), Bytes.of("1"), Ttl.NONE);
+        assertThat(keys.write(write)).isInstanceOf(WriteResult.Done.class);
+
+        put("/custom/secrets/default/web", "k8s:enc:aescbc:v1:key1:data");
+        driver.await("the banner", () -> driver.count("#lift-guard") == 1);
+        driver.reveal("/x");
+        driver.await("the value", () -> driver.value().equals("1"));
         assertThat(driver.isUsable("#edit")).isFalse();
-        driver.robot().interact(() -> driver.workspace().run(AppCommand.NEW_KEY));
-        driver.await("a word about it", () -> driver.count(".notification") == 1);
-        KeyspaceSession session = driver.workspace().cluster().session();
-        assertThat(session.keys().write(new Write.Set(Key.of("/registry/x"), Bytes.of("1"), Ttl.NONE)))
-                .isInstanceOf(WriteResult.NotDone.class);
-        RawRequest raw = RawRequest.parse(
-                "POST",
-                "/v3/kv/deleterange",
-                Optional.of("{\"key\":\"" + V3Curl.base64("/registry/pods/default/web") + "\"}"));
-        assertThat(session.rawRequests().orElseThrow().run(raw)).isInstanceOf(RunResult.NotAnswered.class);
-        assertThat(get("/registry/pods/default/web")).isEqualTo("a pod");
+        assertThat(keys.write(write)).isInstanceOf(WriteResult.NotDone.class);
         assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
 
-        driver.click("#allow-writing");
+        driver.click("#lift-guard");
+        driver.await("the confirmation", () -> driver.hasFocus("#dialog-cancel"));
+        assertThat(keys.write(write)).isInstanceOf(WriteResult.NotDone.class);
+        driver.click("#dialog-action");
         driver.await("it can be edited", () -> driver.isUsable("#edit"));
-        assertThat(session.keys().write(new Write.Set(Key.of("/registry/x"), Bytes.of("1"), Ttl.NONE)))
-                .isInstanceOf(WriteResult.Done.class);
+        assertThat(keys.write(write)).isInstanceOf(WriteResult.Done.class);
+        driver.click("#reinstate-guard");
+        driver.await("the banner again", () -> driver.count("#lift-guard") == 1);
+        assertThat(keys.write(write)).isInstanceOf(WriteResult.NotDone.class);
+
+        driver.robot().interact(() -> driver.workspace().run(MaintenanceTool.RECLAIM));
+        driver.click("#dialog-action");
+        driver.await("reclaimed", () -> driver.showsPartly("Compacted to revision"));
     }
 
     @Test

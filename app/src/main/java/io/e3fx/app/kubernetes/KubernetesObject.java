@@ -15,6 +15,7 @@ public final class KubernetesObject {
 
     private static final Bytes MAGIC = Bytes.of("k8s\0");
     private static final Bytes JSON_START = Bytes.of("{\"");
+    private static final Bytes CBOR_START = Bytes.of(new byte[] {(byte) 0xd9, (byte) 0xd9, (byte) 0xf7});
     private static final int TYPE_META_TAG = 0x0a;
     private static final int MAX_TYPE_META_BYTES = 512;
     private static final String LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration";
@@ -33,6 +34,14 @@ public final class KubernetesObject {
     /** Whether the value starts with the magic bytes of the protobuf form. */
     public static boolean isProtobuf(Bytes value) {
         return value.startsWith(MAGIC);
+    }
+
+    /** Whether the API server has written the value: as protobuf, JSON or CBOR, or encrypted. */
+    public static boolean isStoredByKubernetes(Bytes value) {
+        return of(value).isPresent()
+                || EncryptedValue.of(value).isPresent()
+                || (value.startsWith(CBOR_START)
+                        && Stream.of("apiVersion", "metadata", "uid").allMatch(value.text()::contains));
     }
 
     /** Recognizes an object; of the protobuf form only the header is read. */

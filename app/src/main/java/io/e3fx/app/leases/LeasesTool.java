@@ -71,7 +71,7 @@ public final class LeasesTool implements LeasesView.Actions, Tool {
         leases.onEnded(this::ended);
         subscriptions.add(view::close);
         subscriptions.add(leases::close);
-        subscriptions.add(page.safeguard().readOnlyProperty().subscribe(view::setReadOnly));
+        subscriptions.add(page.safeguard().keysReadOnlyProperty().subscribe(view::setReadOnly));
         subscriptions.add(
                 leases.keptProperty().subscribe(kept -> badge.set(kept.isEmpty() ? "" : Texts.number(kept.size()))));
     }
@@ -116,7 +116,10 @@ public final class LeasesTool implements LeasesView.Actions, Tool {
     }
 
     private void end(Lease lease) {
-        model.ifPresent(leases -> leases.revoke(lease, result -> revoked(lease, result)));
+        page.safeguard()
+                .beforeChanging(
+                        lease.keys(),
+                        () -> model.ifPresent(leases -> leases.revoke(lease, result -> revoked(lease, result))));
     }
 
     private void revoked(Lease lease, Result<Optional<Lease>> result) {

@@ -69,7 +69,7 @@ public final class MaintenanceTool implements Tool {
                 context.texts(),
                 context.sentences());
         commands.on(RECLAIM, () -> {
-            if (page.safeguard().mayWrite()) {
+            if (page.safeguard().mayMaintain()) {
                 commands.run(OPEN);
                 model.look(() -> askIfPossible(model, Action.RECLAIM));
             }

@@ -1,6 +1,5 @@
 package io.e3fx.app.operations;
 
-import io.e3fx.app.changes.JournalLimits;
 import io.e3fx.app.fx.Nodes;
 import io.e3fx.app.fx.RequestDialog;
 import io.e3fx.app.fx.Texts;
@@ -8,8 +7,6 @@ import io.e3fx.app.page.PageContext;
 import io.e3fx.app.session.KeyAccess;
 import io.e3fx.app.session.Problem;
 import io.e3fx.app.session.Result;
-import io.e3fx.app.session.Subtree;
-import io.e3fx.app.session.SubtreeReader;
 import io.e3fx.app.session.WriteResult;
 import io.e3fx.icons.Icon;
 import io.e3fx.launcher.client.Condition;
@@ -44,9 +41,6 @@ final class DeleteDialog extends RequestDialog {
 
         record Not(String sentence) implements Counted {}
     }
-
-    /** Counting ends here: whoever removes more will not check the number. */
-    private static final SubtreeReader.Bounds COUNTED = new SubtreeReader.Bounds(100_000, 256L << 20);
 
     private static final int NAMED = 6;
 
@@ -103,7 +97,7 @@ final class DeleteDialog extends RequestDialog {
 
     private static String name(List<KeyNode> nodes, String part) {
         if (nodes.size() > 1) {
-            return "delete.several." + part;
+            return (nodes.stream().anyMatch(KeyNode::isDirectory) ? "delete.several." : "delete.keys.") + part;
         }
         return (nodes.getFirst().isDirectory() ? "delete.directory." : "delete.key.") + part;
     }
@@ -149,8 +143,6 @@ final class DeleteDialog extends RequestDialog {
     }
 
     private Counted counted(long maxRevision) {
-        SubtreeReader reader = new SubtreeReader(access, COUNTED);
-        SubtreeReader.Bounds kept = JournalLimits.defaults().captured();
         int keys = 0;
         int directories = 0;
         boolean isUndoable = true;
@@ -159,22 +151,19 @@ final class DeleteDialog extends RequestDialog {
                 keys++;
                 continue;
             }
-            switch (reader.read(node.key(), isClosed::get, _ -> {})) {
-                case SubtreeReader.Result.Read(Subtree subtree) -> {
-                    keys += (int) subtree.nodes().stream()
-                            .filter(key -> !key.isDirectory() && key.modRevision() <= maxRevision)
-                            .count();
-                    directories += subtree.directoryCount() - 1;
-                    isUndoable &=
-                            subtree.nodes().size() <= kept.maxNodes() && subtree.valueBytes() <= kept.maxValueBytes();
+            switch (DirectoryCount.of(access, node.key(), maxRevision, isClosed::get)) {
+                case DirectoryCount.Exact exact -> {
+                    keys += exact.keys();
+                    directories += exact.subdirectories();
+                    isUndoable &= exact.isUndoable();
                 }
-                case SubtreeReader.Result.TooLarge(int seen) -> {
-                    return new Counted.Many(keys + directories + seen);
+                case DirectoryCount.AtLeast(int entries) -> {
+                    return new Counted.Many(keys + directories + entries);
                 }
-                case SubtreeReader.Result.Missing _, SubtreeReader.Result.Cancelled _ -> {
+                case DirectoryCount.Missing _ -> {
                     return new Counted.Not(context.texts().get("problem.100", node.key()));
                 }
-                case SubtreeReader.Result.Failed(var problem) -> {
+                case DirectoryCount.Failed(Problem problem) -> {
                     return new Counted.Not(uncounted(problem));
                 }
             }

@@ -3,13 +3,16 @@ package io.e3fx.app.page;
 import atlantafx.base.theme.Styles;
 import io.e3fx.app.fx.Banner;
 import io.e3fx.app.fx.Nodes;
+import io.e3fx.app.fx.SureDialog;
 import io.e3fx.app.fx.Texts;
 import io.e3fx.app.session.ConnectionWriteRule;
+import io.e3fx.app.session.KubernetesGuard;
 import io.e3fx.app.session.Result;
 import io.e3fx.app.session.TtlRequests;
 import io.e3fx.icons.Icon;
 import io.e3fx.launcher.client.Key;
 import java.util.List;
+import java.util.Optional;
 import javafx.beans.property.ReadOnlyBooleanProperty;
 import javafx.beans.property.ReadOnlyBooleanWrapper;
 import javafx.scene.control.Button;
@@ -31,10 +34,13 @@ public final class Safeguard {
     private final Label production;
     private final Banner readOnly = new Banner();
     private final Button allow;
+    private final Banner kubernetes = new Banner();
+    private final Button lift;
+    private final Button reinstate;
     private final VBox marks = new VBox();
     private final ReadOnlyBooleanWrapper isReadOnly = new ReadOnlyBooleanWrapper();
     private final ReadOnlyBooleanWrapper isProduction = new ReadOnlyBooleanWrapper();
-    private boolean isLooking;
+    private final ReadOnlyBooleanWrapper areKeysReadOnly = new ReadOnlyBooleanWrapper();
 
     /** Creates it; {@link #follow} finds out more once the cluster answers. */
     public Safeguard(ShownCluster cluster, PageContext context, PageHost host) {
@@ -50,6 +56,13 @@ public final class Safeguard {
         allow = Nodes.button(Icon.EDIT, text("readOnly.allow"), this::allow, Styles.SMALL);
         allow.setId("allow-writing");
         readOnly.setId("read-only");
+        lift = Nodes.button(Icon.EDIT, text("readOnly.lift"), this::askToLift, Styles.SMALL);
+        lift.setId("lift-guard");
+        reinstate = Nodes.button(
+                Icon.CHECK, text("readOnly.reinstate"), cluster.kubernetesGuard()::reinstate, Styles.SMALL);
+        reinstate.setId("reinstate-guard");
+        kubernetes.setId("kubernetes-guard");
+        areKeysReadOnly.bind(isReadOnly.or(cluster.guardStateProperty().isEqualTo(KubernetesGuard.State.GUARDING)));
         marks.getChildren().add(production);
         if (cluster.session().access().isUnchecked()) {
             Banner unchecked = new Banner();
@@ -66,7 +79,12 @@ public final class Safeguard {
         return marks;
     }
 
-    /** Whether the cluster is known to be read-only. */
+    /** Whether keys may not be changed: the connection is read-only, or they are Kubernetes keys. */
+    public ReadOnlyBooleanProperty keysReadOnlyProperty() {
+        return areKeysReadOnly.getReadOnlyProperty();
+    }
+
+    /** Whether the connection allows no change at all, including maintenance and accounts. */
     public ReadOnlyBooleanProperty readOnlyProperty() {
         return isReadOnly.getReadOnlyProperty();
     }
@@ -76,22 +94,15 @@ public final class Safeguard {
         return isProduction.getReadOnlyProperty();
     }
 
-    /** Looks whether the keys are those of Kubernetes, once the cluster answers; a write may have looked before. */
+    /** Keeps the marks up to date. */
     public Subscription follow() {
-        return cluster.statusProperty().subscribe(now -> {
-            boolean isKnown = writeRule.state() != ConnectionWriteRule.State.UNKNOWN;
-            if (isKnown && writeRule.state().forbids() != isReadOnly.get()) {
-                show(writeRule.state());
-            } else if (!isKnown && !isLooking && now.isConnected()) {
-                isLooking = true;
-                context.background().run(writeRule::look, this::looked);
-            }
-        });
-    }
-
-    private void looked(ConnectionWriteRule.State found) {
-        isLooking = false;
-        show(found);
+        return Subscription.combine(
+                cluster.guardStateProperty().subscribe(() -> show(writeRule.state())),
+                cluster.statusProperty().subscribe(_ -> {
+                    if (writeRule.state().forbids() != isReadOnly.get()) {
+                        show(writeRule.state());
+                    }
+                }));
     }
 
     /** Marks the page as that of a production cluster, or not. */
@@ -100,13 +111,30 @@ public final class Safeguard {
         Nodes.show(production, isMarked);
     }
 
-    /** Whether the cluster may be changed; if not, the user sees a warning. */
+    /** Whether keys may be changed; if not, the user sees a warning. */
     public boolean mayWrite() {
-        if (writeRule.state().forbids()) {
+        return allowsOrWarns(
+                !writeRule.state().forbids() && cluster.kubernetesGuard().state() != KubernetesGuard.State.GUARDING);
+    }
+
+    /** Whether the cluster may be changed in a way that changes no key; if not, the user sees a warning. */
+    public boolean mayMaintain() {
+        return allowsOrWarns(!writeRule.state().forbids());
+    }
+
+    private boolean allowsOrWarns(boolean isAllowed) {
+        if (!isAllowed) {
             host.warn(text("problem.readOnly"));
-            return false;
         }
-        return true;
+        return isAllowed;
+    }
+
+    /** Runs a change of these keys that bypasses {@link ShownCluster#access}, unless the Kubernetes guard blocks it. */
+    public void beforeChanging(List<Key> keys, Runnable change) {
+        context.background()
+                .run(
+                        () -> cluster.kubernetesGuard().check(keys, List.of()),
+                        problem -> problem.map(context.sentences()).ifPresentOrElse(host::warn, change));
     }
 
     /**
@@ -144,16 +172,35 @@ public final class Safeguard {
         host.toast(text("readOnly.allowed"));
     }
 
+    private void askToLift() {
+        var question = new SureDialog.Question(
+                Icon.WARNING,
+                text("readOnly.lift.title"),
+                text("readOnly.lift.sentence", address),
+                text("readOnly.allow"),
+                SureDialog.Tone.DANGER);
+        new SureDialog(host.window(), question, context.texts(), done -> {
+                    cluster.kubernetesGuard().lift();
+                    done.accept(Optional.empty());
+                })
+                .show();
+    }
+
+    /** The guard's banner waits until the connection allows changes. */
     private void show(ConnectionWriteRule.State state) {
         isReadOnly.set(state.forbids());
-        marks.getChildren().remove(readOnly);
+        marks.getChildren().removeAll(readOnly, kubernetes);
+        KubernetesGuard.State guard = cluster.guardStateProperty().get();
         if (state.forbids() && state != ConnectionWriteRule.State.SNAPSHOT) {
             marks.getChildren().add(readOnly);
-            readOnly.say(
-                    state == ConnectionWriteRule.State.KUBERNETES ? Banner.Tone.WARNING : Banner.Tone.INFO,
-                    text("readOnly.title"),
-                    text("readOnly." + state),
-                    allow);
+            readOnly.say(Banner.Tone.INFO, text("readOnly.title"), text("readOnly." + state), allow);
+        } else if (guard == KubernetesGuard.State.GUARDING) {
+            marks.getChildren().add(kubernetes);
+            kubernetes.say(Banner.Tone.WARNING, text("readOnly.title"), text("readOnly.KUBERNETES"), lift);
+        } else if (guard == KubernetesGuard.State.LIFTED) {
+            marks.getChildren().add(kubernetes);
+            kubernetes.say(
+                    Banner.Tone.DANGER, text("readOnly.lifted.title"), text("readOnly.lifted.sentence"), reinstate);
         }
     }
 

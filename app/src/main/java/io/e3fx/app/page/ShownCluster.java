@@ -4,6 +4,7 @@ import io.e3fx.app.editor.EditorViewModel;
 import io.e3fx.app.keys.KeyTreeViewModel;
 import io.e3fx.app.session.KeyAccess;
 import io.e3fx.app.session.KeyspaceSession;
+import io.e3fx.app.session.KubernetesGuard;
 import io.e3fx.app.session.WatchUpdate;
 import io.e3fx.app.terminal.ApiRequests;
 import io.e3fx.app.terminal.RequestText;
@@ -21,6 +22,12 @@ public interface ShownCluster {
 
     /** Reads and writes keys, and keeps a journal of the writes for undo. */
     KeyAccess access();
+
+    /** Protects Kubernetes keys; {@link #access} asks it before each write. */
+    KubernetesGuard kubernetesGuard();
+
+    /** The state of the {@link #kubernetesGuard}. */
+    ReadOnlyObjectProperty<KubernetesGuard.State> guardStateProperty();
 
     /** The key tree. */
     KeyTreeViewModel keys();

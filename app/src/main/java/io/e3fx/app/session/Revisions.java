@@ -1,6 +1,7 @@
 package io.e3fx.app.session;
 
 import io.e3fx.launcher.client.Action;
+import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.ErrorCode;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyRange;
@@ -11,7 +12,10 @@ import io.e3fx.launcher.client.SubtreeListing;
 import io.e3fx.launcher.client.Transactional;
 import io.e3fx.launcher.client.Transactional.Changes;
 import io.e3fx.launcher.client.http.RawRequest;
+import io.e3fx.launcher.client.v3.V3Client;
+import io.e3fx.launcher.client.v3.ValueSample;
 import java.util.List;
+import java.util.function.Predicate;
 
 /** The reads that only a keyspace with revisions and transactions has. They block. Thread-safe. */
 public final class Revisions {
@@ -73,6 +77,22 @@ public final class Revisions {
         } catch (InterruptedException _) {
             return interrupted(Key.ROOT);
         }
+    }
+
+    /** Counts the readable keys of a directory, with the key that has its name, without reading them. */
+    public Result<Long> count(Key directory) throws InterruptedException {
+        V3Client client = (V3Client) pages;
+        return Result.of(() ->
+                retries.read(() -> client.count(directory).value().keys()
+                        + (directory.isRoot()
+                                ? 0
+                                : client.readAll(List.of(directory.own())).size())));
+    }
+
+    /** Searches a bounded sample of the values below a directory. */
+    Result<ValueSample.Outcome> sample(Key directory, ValueSample.Bounds bounds, Predicate<Bytes> isWanted)
+            throws InterruptedException {
+        return Result.of(() -> retries.read(() -> new ValueSample((V3Client) pages, bounds).find(directory, isWanted)));
     }
 
     private static Changes interrupted(Key key) {

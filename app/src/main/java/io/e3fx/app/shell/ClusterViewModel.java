@@ -5,6 +5,7 @@ import io.e3fx.app.changes.JournaledKeys;
 import io.e3fx.app.changes.TasksViewModel;
 import io.e3fx.app.editor.EditorViewModel;
 import io.e3fx.app.experiments.ExperimentsViewModel;
+import io.e3fx.app.fx.Background;
 import io.e3fx.app.fx.FxBatch;
 import io.e3fx.app.fx.FxMailbox;
 import io.e3fx.app.fx.Subscriptions;
@@ -21,7 +22,9 @@ import io.e3fx.app.page.PageContext;
 import io.e3fx.app.page.ShownCluster;
 import io.e3fx.app.requests.RequestsViewModel;
 import io.e3fx.app.session.ClusterView;
+import io.e3fx.app.session.ConnectionWriteRule;
 import io.e3fx.app.session.KeyspaceSession;
+import io.e3fx.app.session.KubernetesGuard;
 import io.e3fx.app.session.LoggedRequest;
 import io.e3fx.app.session.MemberView;
 import io.e3fx.app.session.Trait;
@@ -48,6 +51,10 @@ public final class ClusterViewModel implements ShownCluster, AutoCloseable {
 
     private final MemberActions memberActions;
     private final KeyspaceSession session;
+    private final Background background;
+    private final KubernetesGuard guard;
+    private final ReadOnlyObjectWrapper<KubernetesGuard.State> guardState =
+            new ReadOnlyObjectWrapper<>(KubernetesGuard.State.IDLE);
     private final TasksViewModel tasks;
     private final ChangesViewModel changes;
     private final KeyTreeViewModel keys;
@@ -83,6 +90,13 @@ public final class ClusterViewModel implements ShownCluster, AutoCloseable {
         FxBatch<ClusterView> views = new FxBatch<>(mailbox, members::accept);
         FxBatch<LoggedRequest> sent = new FxBatch<>(mailbox, requests::accept);
         session = opener.open(updates::add, views::add, sent::add);
+        background = context.background();
+        guard = new KubernetesGuard(
+                session.keys().revisions().filter(_ -> !session.isSnapshot()), () -> mailbox.post(this::showGuard));
+        if (session.writeRule().state() == ConnectionWriteRule.State.UNKNOWN) {
+            // The connection's own test for Kubernetes would block maintenance too.
+            session.writeRule().allow();
+        }
         health = new HealthViewModel(session, context.texts(), context.clock());
         Runnable checkHealth = () -> health.accept(members.clusterProperty().get(), status.get());
         subscriptions.add(members.clusterProperty().subscribe(checkHealth));
@@ -93,8 +107,8 @@ public final class ClusterViewModel implements ShownCluster, AutoCloseable {
                 ? Optional.of(new LogsViewModel(here.local(), context.background()))
                 : Optional.empty();
         tasks = new TasksViewModel(context.background(), context.clock());
-        changes =
-                new ChangesViewModel(session.keys(), tasks, context.background(), context.clock(), this::acceptSilent);
+        changes = new ChangesViewModel(
+                guard.guard(session.keys()), tasks, context.background(), context.clock(), this::acceptSilent);
         keys = new KeyTreeViewModel(
                 session.access().start(),
                 session.has(Trait.HIDDEN_KEYS),
@@ -120,6 +134,16 @@ public final class ClusterViewModel implements ShownCluster, AutoCloseable {
     @Override
     public JournaledKeys access() {
         return changes.keys();
+    }
+
+    @Override
+    public KubernetesGuard kubernetesGuard() {
+        return guard;
+    }
+
+    @Override
+    public ReadOnlyObjectProperty<KubernetesGuard.State> guardStateProperty() {
+        return guardState.getReadOnlyProperty();
     }
 
     /** What was changed through this window. */
@@ -242,11 +266,22 @@ public final class ClusterViewModel implements ShownCluster, AutoCloseable {
                 .orElse(endpoint.authority());
     }
 
+    private void showGuard() {
+        guardState.set(guard.state());
+    }
+
     private void acceptFeeds(List<WatchUpdate> updates) {
         keys.accept(updates);
         listeners.forEach(listener -> listener.accept(updates));
         for (WatchUpdate update : updates) {
             watch = watch.after(update);
+            if (update instanceof WatchUpdate.Changed(Event event)) {
+                guard.observe(event.node());
+            } else if (update instanceof WatchUpdate.Reload) {
+                guard.forgetSample();
+                // After a failure, the next write takes the sample.
+                background.run(() -> guard.check(List.of(), List.of()), _ -> {});
+            }
         }
         status.set(watch.with(keys.freshnessProperty().get()));
     }

@@ -35,7 +35,11 @@ final class Tools {
             Kind.needing(
                     KeyspaceSession::rawRequests,
                     RequestsTool.COMMANDS,
-                    (page, of, sender) -> new RequestsTool(page, of.requests(), of.access(), sender)),
+                    (page, of, sender) -> new RequestsTool(
+                            page,
+                            of.requests(),
+                            of.access(),
+                            of.kubernetesGuard().guard(sender))),
             Kind.ofCluster(EventsTool.COMMANDS, (page, of) -> new EventsTool(page, of.changes(), of.watched())),
             Kind.ofCluster(ChangesTool.COMMANDS, (page, of) -> new ChangesTool(page, of.changes(), of.tasks())),
             Kind.of(

@@ -173,7 +173,7 @@ public final class Workspace extends BorderPane implements AutoCloseable {
             showDenied();
         }));
         subscriptions.add(safeguard.follow());
-        subscriptions.add(safeguard.readOnlyProperty().subscribe(this::showDenied));
+        subscriptions.add(safeguard.keysReadOnlyProperty().subscribe(this::showDenied));
         subscriptions.add(permissions.deniedProperty().subscribe(_ -> showDenied()));
         subscriptions.add(permissions.follow());
         subscriptions.add(memory.productionProperty().subscribe(this::markProduction));
@@ -393,7 +393,7 @@ public final class Workspace extends BorderPane implements AutoCloseable {
         Set<AppCommand> denied = isSnapshot() || memberData().isPresent()
                 ? SnapshotCommands.WRITES
                 : permissions.deniedProperty().get().keySet();
-        center.setReadOnly(safeguard.readOnlyProperty().get() || denied.contains(AppCommand.EDIT));
+        center.setReadOnly(safeguard.keysReadOnlyProperty().get() || denied.contains(AppCommand.EDIT));
         center.showDenied(denied, roleDenial(AppCommand.EDIT).or(() -> roleDenial(AppCommand.NEW_KEY)));
         treePane.showDenied(denied);
         detailsView.setTtlDenied(denied.contains(AppCommand.TTL));

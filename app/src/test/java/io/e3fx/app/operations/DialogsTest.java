@@ -125,6 +125,16 @@ class DialogsTest {
         assertThat(delete.getScene().getFocusOwner().getId()).isEqualTo("dialog-cancel");
     }
 
+    @Test
+    void severalKeysAreNamedAsKeys(FxRobot robot) {
+        keys.put("/a", "1");
+        keys.put("/b", "1");
+        List<KeyNode> both =
+                List.of(keys.node("/a").orElseThrow(), keys.node("/b").orElseThrow());
+        robot.interact(() -> new DeleteDialog(stage, both, keys, context, new Nothing()).show());
+        assertThat(robot.lookup("#dialog-action").queryButton().getText()).isEqualTo("Delete 2 keys");
+    }
+
     private record Nothing(OptionalLong current) implements DeleteDialog.Actions {
         Nothing() {
             this(OptionalLong.empty());

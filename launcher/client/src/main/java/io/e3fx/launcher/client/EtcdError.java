@@ -28,7 +28,8 @@ public record EtcdError(
             Optional.of("Insufficient credentials"),
             OptionalLong.empty());
 
-    static final EtcdError READ_ONLY = new EtcdError(
+    /** A write that the client itself rejects. */
+    public static final EtcdError READ_ONLY = new EtcdError(
             403,
             OptionalInt.of(ErrorCode.READ_ONLY),
             "the connection is read-only",

@@ -1,0 +1,61 @@
+package io.e3fx.app.operations;
+
+import io.e3fx.app.changes.JournalLimits;
+import io.e3fx.app.session.KeyAccess;
+import io.e3fx.app.session.Problem;
+import io.e3fx.app.session.Result;
+import io.e3fx.app.session.Revisions;
+import io.e3fx.app.session.Subtree;
+import io.e3fx.app.session.SubtreeReader;
+import io.e3fx.launcher.client.Key;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+
+/** What deleting a directory removes, for the confirmation and for the result. Immutable. */
+sealed interface DirectoryCount {
+
+    /** Without revisions a directory must be listed to be counted; this is 100,000 entries and the directory itself. */
+    SubtreeReader.Bounds LISTED = new SubtreeReader.Bounds(100_001, 256L << 20);
+
+    record Exact(int keys, int subdirectories, boolean isUndoable) implements DirectoryCount {}
+
+    /** It has this many keys and subdirectories, and may have more. */
+    record AtLeast(int entries) implements DirectoryCount {}
+
+    record Missing() implements DirectoryCount {}
+
+    record Failed(Problem problem) implements DirectoryCount {}
+
+    /** Blocks. A directory that is small enough to undo is counted without the keys written after the revision. */
+    static DirectoryCount of(KeyAccess keys, Key directory, long maxRevision, BooleanSupplier isCancelled) {
+        SubtreeReader.Bounds undoable = JournalLimits.defaults().captured();
+        Optional<Revisions> revisions = keys.revisions();
+        SubtreeReader reader = new SubtreeReader(keys, revisions.isPresent() ? undoable : LISTED);
+        return switch (reader.read(directory, isCancelled, _ -> {})) {
+            case SubtreeReader.Result.Read(Subtree subtree) ->
+                new Exact(
+                        (int) subtree.nodes().stream()
+                                .filter(key -> !key.isDirectory() && key.modRevision() <= maxRevision)
+                                .count(),
+                        subtree.directoryCount() - 1,
+                        subtree.nodes().size() <= undoable.maxNodes()
+                                && subtree.valueBytes() <= undoable.maxValueBytes());
+            case SubtreeReader.Result.TooLarge(int seen) ->
+                revisions.map(v3 -> withoutReading(v3, directory)).orElse(new AtLeast(seen - 1));
+            case SubtreeReader.Result.Missing _, SubtreeReader.Result.Cancelled _ -> new Missing();
+            case SubtreeReader.Result.Failed(Problem problem) -> new Failed(problem);
+        };
+    }
+
+    private static DirectoryCount withoutReading(Revisions revisions, Key directory) {
+        try {
+            return switch (revisions.count(directory)) {
+                case Result.Done<Long>(Long keys) -> new Exact(Math.toIntExact(keys), 0, false);
+                case Result.Failed<Long>(Problem problem) -> new Failed(problem);
+            };
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            return new Failed(new Problem.Unreachable("interrupted"));
+        }
+    }
+}

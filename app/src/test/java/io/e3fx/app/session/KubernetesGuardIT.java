@@ -1,0 +1,147 @@
+package io.e3fx.app.session;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.e3fx.app.OneMember;
+import io.e3fx.app.V3Curl;
+import io.e3fx.app.session.KubernetesGuard.State;
+import io.e3fx.launcher.client.ApiVersion;
+import io.e3fx.launcher.client.Bytes;
+import io.e3fx.launcher.client.Endpoint;
+import io.e3fx.launcher.client.Key;
+import io.e3fx.launcher.client.Mutation;
+import io.e3fx.launcher.client.Ttl;
+import io.e3fx.launcher.client.Write;
+import io.e3fx.launcher.client.http.RawRequest;
+import java.lang.reflect.Method;
+import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The guard without a watch, so that only its samples can find the values. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Timeout(120)
+class KubernetesGuardIT {
+
+    private static final Bytes OBJECT = Bytes.of("k8s\0\n\f\n\2v1\22\6Secret");
+    private static final Write PUT = new Write.Set(Key.of("/x"), Bytes.of("1"), Ttl.NONE);
+
+    private final AtomicInteger requestCount = new AtomicInteger();
+    private OneMember member;
+    private Session session;
+    private KubernetesGuard guard;
+    private KeyAccess keys;
+
+    @BeforeAll
+    void start(@TempDir Path folder) throws Exception {
+        member = OneMember.ofOurs(folder).awaitServing();
+        ClusterAccess access =
+                ClusterAccess.of(Endpoint.parseList(member.url())).with(ApiVersion.V3);
+        session = new Session(access, _ -> {}, _ -> {}, _ -> requestCount.incrementAndGet(), InstantSource.system());
+        session.writeRule().allow();
+    }
+
+    @AfterAll
+    void stop() {
+        session.close();
+        member.close();
+    }
+
+    @BeforeEach
+    void clear() {
+        new V3Curl(member.url(), List.of()).ask("kv/deleterange", "{\"key\":\"AA==\",\"range_end\":\"AA==\"}");
+        guard = new KubernetesGuard(session.keys().revisions(), () -> {});
+        keys = guard.guard(session.keys());
+    }
+
+    @Test
+    void firstWriteFindsValuesUnderAnyPrefixAfterLargeDirectories() {
+        put(IntStream.range(0, 1000).mapToObj(i -> "/a/" + i % 25 + "/" + i), Bytes.of("plain"));
+        put(Stream.of("/tenant/secrets/s"), OBJECT);
+
+        assertThat(keys.write(PUT)).isInstanceOf(WriteResult.NotDone.class);
+        assertThat(guard.state()).isEqualTo(State.GUARDING);
+    }
+
+    @Test
+    void sampleIsBoundedAndAWriteLooksAtItsSiblings() {
+        put(IntStream.range(0, 2000).mapToObj(i -> "/d" + i % 50 + "/" + i), Bytes.of("plain"));
+        put(Stream.of("/z/secrets/s"), OBJECT);
+        requestCount.set(0);
+
+        assertThat(guard.check(List.of(), List.of())).isEmpty();
+        assertThat(requestCount).hasValueLessThanOrEqualTo(26);
+
+        assertThat(keys.write(new Write.Delete(Key.of("/z/secrets/s")))).isInstanceOf(WriteResult.NotDone.class);
+    }
+
+    @Test
+    void deletingAnUnopenedDirectoryFindsValuesThatAppearedLater() {
+        assertThat(keys.write(PUT)).isInstanceOf(WriteResult.Done.class);
+        put(IntStream.range(0, 600).mapToObj(i -> "/d/" + i), Bytes.of("plain"));
+        put(Stream.of("/d/z/secrets/s"), OBJECT);
+
+        assertThat(apply(keys, Mutation.of(new Write.DeleteTree(Key.of("/d")))))
+                .singleElement()
+                .isInstanceOf(WriteResult.NotDone.class);
+        assertThat(keys.read(Key.of("/d/0"))).isInstanceOf(ReadResult.Found.class);
+    }
+
+    @Test
+    void rawRequestsAreBlockedOnlyIfTheyMayChangeKeys() {
+        put(Stream.of("/k/s"), OBJECT);
+        RawRequests sender = guard.guard((RawRequests) session);
+        Optional<String> body = Optional.of("{\"key\":\"" + Bytes.of("/k/s").base64() + "\"}");
+
+        assertThat(sender.run(RawRequest.parse("POST", "/v3/kv/deleterange", body)))
+                .isInstanceOf(RunResult.NotAnswered.class);
+        assertThat(sender.run(RawRequest.parse("POST", "/v3/kv/range", body))).isInstanceOf(RunResult.Answered.class);
+        assertThat(sender.run(RawRequest.parse("POST", "/v3/maintenance/defragment", Optional.of("{}"))))
+                .isInstanceOf(RunResult.Answered.class);
+    }
+
+    @Test
+    void importIsNotStoppedByItsOwnObjects() {
+        KeyAccess task = keys.persistent(() -> false);
+        assertThat(task.create(Key.of("/k/a"), OBJECT, Ttl.NONE)).isInstanceOf(WriteResult.Done.class);
+        assertThat(keys.read(Key.of("/k/a"))).isInstanceOf(ReadResult.Found.class);
+
+        assertThat(task.create(Key.of("/k/b"), OBJECT, Ttl.NONE)).isInstanceOf(WriteResult.Done.class);
+        assertThat(keys.write(PUT)).isInstanceOf(WriteResult.NotDone.class);
+    }
+
+    /** A default method of the interface would silently replace the cluster's implementation. */
+    @Test
+    void guardedKeysForwardEveryMethodThatTheClusterImplements() {
+        assertThat(Stream.of(GuardedKeys.class.getDeclaredMethods()).map(Method::getName))
+                .containsAll(Stream.of(EtcdKeys.class.getMethods())
+                        .filter(method -> method.getDeclaringClass() == EtcdKeys.class)
+                        .map(Method::getName)
+                        .toList());
+    }
+
+    private void put(Stream<String> names, Bytes value) {
+        Mutation puts =
+                new Mutation(names.map(name -> Mutation.Group.of(new Write.Create(Key.of(name), value, Ttl.NONE)))
+                        .toList());
+        assertThat(apply(session.keys(), puts)).hasOnlyElementsOfType(WriteResult.Done.class);
+    }
+
+    private static List<WriteResult> apply(KeyAccess access, Mutation mutation) {
+        List<WriteResult> results = new ArrayList<>();
+        access.apply(mutation, 1, () -> false, writes -> writes.forEach(write -> results.add(write.result())));
+        return results;
+    }
+}

@@ -63,6 +63,8 @@
                 <argument>-cp</argument><argument>${project.build.directory}/lib/*</argument>
                 <argument>io.e3fx.launcher.cli.MakeNodeCache</argument>
               </arguments>
+              <!-- 1: the training failed or timed out. Members start without a cache, only more slowly. -->
+              <successCodes><successCode>0</successCode><successCode>1</successCode></successCodes>
             </configuration>
           </execution>
         </executions>

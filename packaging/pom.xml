@@ -240,6 +240,8 @@
                     <argument>io.e3fx.launcher.cli.MakeNodeCache</argument>
                     <argument>--long</argument>
                   </arguments>
+                  <!-- 1: the training failed or timed out. Members start without a cache, only more slowly. -->
+                  <successCodes><successCode>0</successCode><successCode>1</successCode></successCodes>
                 </configuration>
               </execution>
               <execution>

@@ -12,7 +12,8 @@ RUN jlink --add-modules java.base,java.logging,java.management,java.naming,java.
     && cp -a launcher/target/lib /opt/e3fx/lib/launcher \
     && cp -a packaging/docker/bin /opt/e3fx/bin
 # Where the jars stay, with the runtime that runs them (docs/decisions.md).
-RUN /opt/e3fx/java/bin/java -De3fx.node.lib=/opt/e3fx/lib/node -cp '/opt/e3fx/lib/launcher/*' io.e3fx.launcher.cli.MakeNodeCache --long
+RUN /opt/e3fx/java/bin/java -De3fx.node.lib=/opt/e3fx/lib/node -cp '/opt/e3fx/lib/launcher/*' io.e3fx.launcher.cli.MakeNodeCache --long \
+    || echo "The image has no AOT cache, so its member starts more slowly." >&2
 
 FROM debian:bookworm-slim
 RUN useradd --system --uid 2379 --home-dir /data --create-home e3fx

@@ -13,7 +13,11 @@ import java.util.Optional;
 public record Training(Duration timePerLoad) {
     private static final int CONNECTIONS = 16;
 
-    /** Sends every kind of request to {@code member}, which is {@code leader} or one of its followers. */
+    /**
+     * Sends every kind of request to {@code member}, which is {@code leader} or one of its followers.
+     *
+     * @throws IOException if a request fails or times out: the profiles would be those of error paths
+     */
     public void run(Endpoint member, Endpoint leader) throws IOException, InterruptedException {
         var v3 = new MeasuredV3(leader, Optional.of(member));
         send(v3.prepare(Load.PUT, CONNECTIONS));
@@ -29,12 +33,9 @@ public record Training(Duration timePerLoad) {
         }
     }
 
-    private void send(Generator load) throws InterruptedException {
+    void send(Generator load) throws IOException, InterruptedException {
         try (load) {
             var _ = load.ask(timePerLoad);
-        } catch (IOException _) {
-            // A busy machine may time a request out. That only shortens the training; a member that is down fails the
-            // next load.
         }
     }
 }

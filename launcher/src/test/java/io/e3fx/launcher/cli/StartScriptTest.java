@@ -188,6 +188,29 @@ class StartScriptTest {
         assertThat(ejected).exists();
     }
 
+    /** As {@code /usr/bin/java} on macOS. */
+    @Test
+    void javaStubIsNotTakenForJdk() throws Exception {
+        Path stubs = Files.createDirectories(folder.resolve("usr/bin"));
+        for (String name : List.of("java", "javac")) {
+            executable(Files.writeString(stubs.resolve(name), """
+                    #!/bin/sh
+                    printf '    java.home = %s\\nopenjdk version "25.0.1"\\n' "$JDK" >&2
+                    """));
+        }
+        executable(Files.writeString(stubs.resolve("mvn"), "#!/bin/sh\nprintf %s \"$JAVA_HOME\" >\"$SEEN\"\nexit 1\n"));
+        Path seen = folder.resolve("seen");
+        environment.put("SEEN", seen.toString());
+        environment.put("JDK", folder.resolve("jdk").toString());
+        environment.put("JAVA_HOME", "");
+        environment.put("PATH", stubs + ":" + System.getenv("PATH"));
+        Files.delete(script.resolveSibling("packaging/target/run/current"));
+
+        assertThat(run(script, "ls").err()).contains("the build failed");
+
+        assertThat(Path.of(Files.readString(seen)).resolve("release")).exists();
+    }
+
     private CommandRun run(Path program, String... arguments) throws IOException, InterruptedException {
         Path err = folder.resolve("err");
         ProcessBuilder builder = new ProcessBuilder(program.toString())

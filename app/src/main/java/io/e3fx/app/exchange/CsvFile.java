@@ -180,7 +180,7 @@ final class CsvFile {
             rows = CsvReader.builder()
                     .fieldSeparator(separator.charAt(0))
                     .trimWhitespacesAroundQuotes(handler.isSpaced)
-                    .allowExtraCharsAfterClosingQuote(!handler.isSpaced)
+                    .allowExtraCharsAfterClosingQuote(false)
                     .skipEmptyLines(false)
                     .extraFieldStrategy(FieldMismatchStrategy.IGNORE)
                     .missingFieldStrategy(FieldMismatchStrategy.IGNORE)

@@ -338,6 +338,14 @@ class KeyFilesTest {
         assertRefused("t.csv", "key,value\na,\"b\"\"", Fault.UNCLOSED, 2);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {",", ", ", ";", "\t"})
+    void csvRejectsUndoubledQuotesInQuotedCell(String separator) {
+        for (String cell : List.of("\"{\"host\":\"db1\"}\"", "\"say \"hi\"\"", "\"a\" b", "\"a\" \"b\"")) {
+            assertRefused("t.csv", "key%1$svalue\na%1$s1\nb%1$s%2$s\n".formatted(separator, cell), Fault.UNCLOSED, 3);
+        }
+    }
+
     @Test
     void csvKeepsSpacesAndQuotesInsideCells() throws Exception {
         assertThat(read("t.csv", "key,value\na, 5\" disk \nb,\" \"\"x\"\"\r\n\"")

@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
 import javafx.geometry.Bounds;
 import javafx.geometry.Point2D;
 import javafx.geometry.Rectangle2D;
@@ -131,6 +132,23 @@ class WindowOnDisplay {
         assertThat(read("/from/key")).as("it stays").contains("the value");
     }
 
+    @Test
+    void dragInsideTheTreeWritesNoFile() throws Exception {
+        List<Path> before = dragFolders();
+        Point2D row = middle(driver.label("key"));
+        drag(row, row.add(60, 0));
+        // Released where nothing accepts it, which the system reports as leaving the window.
+        Frames.await(90);
+        assertThat(dragFolders()).isSubsetOf(before);
+    }
+
+    private static List<Path> dragFolders() throws IOException {
+        try (Stream<Path> files = Files.list(Path.of(System.getProperty("java.io.tmpdir")))) {
+            return files.filter(file -> file.getFileName().toString().matches("e3fx-[0-9a-f-]+"))
+                    .toList();
+        }
+    }
+
     /** The display of these tests has no compositor: what is transparent is white on it. */
     @Test
     void nothingOfAMenusWindowIsTransparent() {
@@ -175,8 +193,10 @@ class WindowOnDisplay {
 
     /** In small steps, as a hand does: a drag begins only after the mouse has moved a little. */
     private void drag(Node from, Node to) throws InterruptedException {
-        Point2D start = middle(from);
-        Point2D end = middle(to);
+        drag(middle(from), middle(to));
+    }
+
+    private void drag(Point2D start, Point2D end) throws InterruptedException {
         driver.robot().moveTo(start).press(MouseButton.PRIMARY);
         Frames.await(20);
         for (int step = 1; step <= STEPS; step++) {

@@ -38,7 +38,8 @@ record Export(FileFormat format, char separator, Spool entries, int keyCount, Lo
     }
 
     /**
-     * Writes beside the target and renames the result, so a failure or an interruption leaves the target as it was.
+     * Writes beside the target and renames the result, so a failure or an interruption leaves the target as it was. Only
+     * its owner can read the result.
      *
      * @param place a file, which is replaced, or a folder, which must not exist
      * @param progress receives the number of keys so far
@@ -71,15 +72,15 @@ record Export(FileFormat format, char separator, Spool entries, int keyCount, Lo
         }
         Path temporary = Files.createTempDirectory(target.getParent(), ".export");
         try {
-            // A temporary directory has other permissions than a new folder.
-            Path folder = Files.createDirectory(temporary.resolve("keys"));
             for (FileEntry entry : until(Thread.currentThread()::isInterrupted, progress)) {
-                Path file = folder.resolve(entry.name().text().replace(separator, '/'));
-                Files.createDirectories(file.getParent());
-                Files.write(file, entry.value().toArray());
+                Path file = temporary.resolve(entry.name().text().replace(separator, '/'));
+                Folders.writePrivate(file, entry.value().toArray());
             }
             checkInterruption();
-            AtomicFile.rename(folder, target);
+            AtomicFile.rename(temporary, target);
+        } catch (ClosedChannelException e) {
+            checkInterruption();
+            throw e;
         } finally {
             Folders.delete(temporary);
         }

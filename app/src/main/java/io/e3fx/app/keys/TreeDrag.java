@@ -27,7 +27,7 @@ import javafx.util.Duration;
  */
 final class TreeDrag {
 
-    /** A drag begins so much later at most, while files are made of what is dragged; longer would feel stuck. */
+    /** A drag begins so much later at most, while the dragged keys are read; longer would feel stuck. */
     private static final Duration PATIENCE = Duration.millis(250);
 
     private static final Duration SPRING = Duration.millis(700);
@@ -124,7 +124,7 @@ final class TreeDrag {
     }
 
     /**
-     * What is dragged must be known when the drag begins, and files are made only of what is dragged: so the beginning
+     * What is dragged must be known when the drag begins, and only dragged keys are read: so the beginning
      * waits for them once the mouse has moved far enough.
      */
     private void hold(MouseEvent move) {
@@ -160,6 +160,7 @@ final class TreeDrag {
         List<Path> files = drops.preparedFiles(keys);
         if (!files.isEmpty()) {
             content.putFiles(files.stream().map(Path::toFile).toList());
+            OutgoingDrag.follow(list.getScene(), drops);
         }
         list.startDragAndDrop(TransferMode.COPY_OR_MOVE).setContent(content);
         kind = isCopy(drag) ? TreeDrops.Kind.COPY : TreeDrops.Kind.MOVE;

@@ -19,12 +19,22 @@ public interface TreeDrops {
     /** Makes keys of files in a directory. */
     void files(List<Path> files, Key directory);
 
-    /** Begins to make files of these, in case they are dragged out of the window. */
+    /** Begins to read these into memory, in case they are dragged out of the window as files. */
     void prepareFiles(List<Key> keys);
 
-    /** Whether files are being made; it ends by itself. */
+    /** Whether they are still being read. */
     boolean isPreparingFiles();
 
-    /** The files of these if they are ready, else none. */
+    /** The paths that the files of these will have; empty unless they have been read. */
     List<Path> preparedFiles(List<Key> keys);
+
+    /** Begins to write the prepared files, because the drag has left the window. */
+    void writeFiles();
+
+    /**
+     * Ends the drag of the prepared files.
+     *
+     * @param areUnused whether no other program can have received them
+     */
+    void releaseFiles(boolean areUnused);
 }

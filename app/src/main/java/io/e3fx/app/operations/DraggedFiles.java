@@ -2,115 +2,139 @@ package io.e3fx.app.operations;
 
 import io.e3fx.app.fx.Background;
 import io.e3fx.app.session.KeyAccess;
+import io.e3fx.files.Folders;
 import io.e3fx.launcher.client.Key;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicReference;
-import java.util.stream.Stream;
+import java.util.UUID;
+import java.util.function.Consumer;
 import javafx.util.Subscription;
 
 /**
- * Files of the keys that are perhaps dragged out of the window, made while a drag of them begins, in a
- * folder for temporary files that only this user may read. What was dragged is kept until the page is closed: who has got
- * it may read it later; what was given up in the midst goes then at the latest.
- * Confined to the FX thread.
+ * The files of dragged keys. They are read into memory when a drag begins, and written to a private temporary folder only when it
+ * leaves the window. They stay until the page is closed, because the receiver may read them later. Confined to the FX thread.
  */
 final class DraggedFiles implements AutoCloseable {
 
-    private record Prepared(Set<Key> keys, Path folder, List<Path> files) {
-        static final Prepared NOTHING = new Prepared(Set.of(), Path.of(""), List.of());
+    /** The files of one drag. Thread-safe. */
+    private static final class Drag {
+        private final Set<Key> keys;
+        private final OutgoingFiles files;
+        private boolean isDeleted;
+
+        Drag(Set<Key> keys, OutgoingFiles files) {
+            this.keys = keys;
+            this.files = files;
+        }
+
+        /** Returns why the files could not be written. */
+        synchronized Optional<IOException> write() {
+            try {
+                if (!isDeleted) {
+                    files.write();
+                }
+                return Optional.empty();
+            } catch (IOException e) {
+                // The receiver must not get only some of the files.
+                var _ = delete();
+                return Optional.of(e);
+            }
+        }
+
+        synchronized boolean delete() {
+            isDeleted = true;
+            return DraggedFiles.delete(files.folder());
+        }
     }
 
     private final KeyAccess keys;
     private final Background background;
-    private final List<Path> dragged = new ArrayList<>();
+    private final Path temporary;
+    private final Consumer<IOException> failed;
 
-    /** Holds all folders, so that none is left behind; made when it is needed first. */
-    private final AtomicReference<Path> home = new AtomicReference<>();
+    /** The folders of earlier drags. */
+    private final List<Path> delivered = new ArrayList<>();
 
-    private Prepared prepared = Prepared.NOTHING;
-    private Subscription underWay = Subscription.EMPTY;
-    private boolean isUnderWay;
+    private Optional<Drag> current = Optional.empty();
+    private boolean isWritten;
+    private Subscription reading = Subscription.EMPTY;
+    private boolean isReading;
 
-    DraggedFiles(KeyAccess keys, Background background) {
+    /**
+     * Reads and writes nothing yet.
+     *
+     * @param temporary the folder for temporary files
+     * @param failed is notified when files cannot be written
+     */
+    DraggedFiles(KeyAccess keys, Background background, Path temporary, Consumer<IOException> failed) {
         this.keys = keys;
         this.background = background;
+        this.temporary = temporary;
+        this.failed = failed;
     }
 
-    /** Begins to make files of these; what was made of others is given up. */
+    /** Begins to read these keys for a new drag. */
     void prepare(List<Key> wanted) {
-        underWay.unsubscribe();
-        forget();
-        isUnderWay = true;
-        underWay = background.runInterruptibly(() -> make(List.copyOf(wanted)), made -> {
-            prepared = made;
-            isUnderWay = false;
-        });
+        reading.unsubscribe();
+        release(false);
+        isReading = true;
+        Path folder = temporary.resolve("e3fx-" + UUID.randomUUID());
+        List<Key> paths = List.copyOf(wanted);
+        reading = background.runInterruptibly(
+                () -> OutgoingFiles.read(keys, paths, folder, Thread.currentThread()::isInterrupted), files -> {
+                    current = files.map(read -> new Drag(Set.copyOf(paths), read));
+                    isReading = false;
+                });
     }
 
-    /** Whether files are being made. */
-    boolean isUnderWay() {
-        return isUnderWay;
+    boolean isReading() {
+        return isReading;
     }
 
-    /** The files of these if they are ready; they are kept. */
-    List<Path> take(List<Key> wanted) {
-        if (prepared.files().isEmpty() || !prepared.keys().equals(Set.copyOf(wanted))) {
-            return List.of();
+    /** Where {@link #write} puts the files of these keys; empty unless they have been read. */
+    List<Path> paths(List<Key> wanted) {
+        return current.filter(drag -> drag.keys.equals(Set.copyOf(wanted)))
+                .map(drag -> drag.files.roots())
+                .orElse(List.of());
+    }
+
+    /** Begins to write the files of the current drag, once. */
+    void write() {
+        if (current.isPresent() && !isWritten) {
+            isWritten = true;
+            background.run(current.get()::write, failure -> failure.ifPresent(failed));
         }
-        if (!dragged.contains(prepared.folder())) {
-            dragged.add(prepared.folder());
+    }
+
+    /** Ends the current drag. Files that were written are deleted now if they are unused, and otherwise by {@link #close}. */
+    void release(boolean areUnused) {
+        if (current.isPresent() && isWritten) {
+            if (areUnused) {
+                background.run(current.get()::delete, _ -> {});
+            } else {
+                delivered.add(current.get().files.folder());
+            }
         }
-        return prepared.files();
+        current = Optional.empty();
+        isWritten = false;
     }
 
     @Override
     public void close() {
-        underWay.unsubscribe();
-        Path all = home.get();
-        if (all != null) {
-            background.run(() -> delete(all), _ -> {});
-        }
-    }
-
-    private void forget() {
-        Path folder = prepared.folder();
-        if (!prepared.equals(Prepared.NOTHING) && !dragged.contains(folder)) {
+        reading.unsubscribe();
+        release(true);
+        for (Path folder : delivered) {
             background.run(() -> delete(folder), _ -> {});
-        }
-        prepared = Prepared.NOTHING;
-    }
-
-    private Prepared make(List<Key> wanted) {
-        try {
-            Path folder = Files.createTempDirectory(home(), "keys");
-            List<Path> files = OutgoingFiles.write(
-                    keys, wanted, folder, () -> Thread.currentThread().isInterrupted());
-            return new Prepared(Set.copyOf(wanted), folder, files);
-        } catch (IOException _) {
-            // The paths are dragged all the same, as text.
-            return Prepared.NOTHING;
-        }
-    }
-
-    private Path home() throws IOException {
-        synchronized (home) {
-            if (home.get() == null) {
-                home.set(Files.createTempDirectory("e3fx-"));
-            }
-            return home.get();
         }
     }
 
     private static boolean delete(Path folder) {
-        try (Stream<Path> below = Files.walk(folder)) {
-            for (Path path : below.toList().reversed()) {
-                Files.deleteIfExists(path);
-            }
+        try {
+            Folders.delete(folder);
             return true;
         } catch (IOException _) {
             // The system empties its folder for temporary files.

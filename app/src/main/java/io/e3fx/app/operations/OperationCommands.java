@@ -68,7 +68,12 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
         this.context = page.context();
         this.host = page.host();
         undo = new UndoCommands(page, changes);
-        draggedFiles = new DraggedFiles(access, context.background());
+        draggedFiles = new DraggedFiles(
+                access,
+                context.background(),
+                Path.of(System.getProperty("java.io.tmpdir")),
+                failure -> page.host()
+                        .warn(page.context().texts().get("files.dragFailed", String.valueOf(failure.getMessage()))));
         texts = new ChangeTexts(context.texts(), context.sentences());
     }
 
@@ -176,12 +181,22 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
 
     @Override
     public boolean isPreparingFiles() {
-        return draggedFiles.isUnderWay();
+        return draggedFiles.isReading();
     }
 
     @Override
     public List<Path> preparedFiles(List<Key> keys) {
-        return draggedFiles.take(withoutRoot(keys));
+        return draggedFiles.paths(withoutRoot(keys));
+    }
+
+    @Override
+    public void writeFiles() {
+        draggedFiles.write();
+    }
+
+    @Override
+    public void releaseFiles(boolean areUnused) {
+        draggedFiles.release(areUnused);
     }
 
     @Override

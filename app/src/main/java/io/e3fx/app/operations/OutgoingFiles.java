@@ -5,20 +5,24 @@ import io.e3fx.app.session.KeyAccess;
 import io.e3fx.app.session.LostBytes;
 import io.e3fx.app.session.Subtree;
 import io.e3fx.app.session.SubtreeReader;
+import io.e3fx.files.Folders;
 import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
+import java.text.Normalizer;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 
-/** Makes files of keys, and folders of directories. Stateless. */
+/** Keys as files and directories as folders, held in memory until they are written. Not modified after {@link #read}. */
 public final class OutgoingFiles {
 
     /** What can be written while a mouse button is held down; more is left to programs. */
@@ -31,37 +35,39 @@ public final class OutgoingFiles {
     private static final String DEVICE =
             "(?i)^(con|prn|aux|nul|conin\\$|conout\\$|(com|lpt)[0-9\u00b9\u00b2\u00b3])(?= *(\\.|$))";
 
-    private OutgoingFiles() {}
+    private final Path folder;
+    private final List<Path> roots = new ArrayList<>();
+    private final List<Path> directories = new ArrayList<>();
+    private final Map<Path, Bytes> files = new HashMap<>();
+    private final Set<String> taken = new HashSet<>();
+
+    private OutgoingFiles(Path folder) {
+        this.folder = folder;
+    }
 
     /**
-     * Writes keys and directories with all that is listed below them; waits for the cluster and the disk.
+     * Reads keys and directories with all that is listed below them. Waits for the cluster; does not touch the disk.
      *
-     * @param folder where, empty before
-     * @return one file or folder for each; none at all if something could not be read, is too much, or has lost bytes
-     * @throws IOException if the disk does not take it
+     * @param folder where they will be written
+     * @return empty if something could not be read, is too large, or has lost bytes
      */
-    public static List<Path> write(KeyAccess keys, List<Key> paths, Path folder, BooleanSupplier isCancelled)
-            throws IOException {
-        List<Subtree> subtrees = new ArrayList<>();
+    static Optional<OutgoingFiles> read(KeyAccess keys, List<Key> paths, Path folder, BooleanSupplier isCancelled) {
+        OutgoingFiles outgoing = new OutgoingFiles(folder);
         int nodes = 0;
         long bytes = 0;
         for (Key path : paths) {
             Optional<Subtree> subtree = read(keys, path, isCancelled);
             if (subtree.isEmpty()) {
-                return List.of();
+                return Optional.empty();
             }
             nodes += subtree.get().nodes().size();
             bytes += subtree.get().valueBytes();
             if (nodes > MOST.maxNodes() || bytes > MOST.maxValueBytes()) {
-                return List.of();
+                return Optional.empty();
             }
-            subtrees.add(subtree.get());
+            outgoing.add(subtree.get());
         }
-        List<Path> written = new ArrayList<>();
-        for (Subtree subtree : subtrees) {
-            written.add(write(subtree, folder));
-        }
-        return written;
+        return Optional.of(outgoing);
     }
 
     private static Optional<Subtree> read(KeyAccess keys, Key path, BooleanSupplier isCancelled) {
@@ -74,23 +80,41 @@ public final class OutgoingFiles {
                 : Optional.empty();
     }
 
-    private static Path write(Subtree subtree, Path folder) throws IOException {
-        Map<Key, Path> folders = new HashMap<>();
-        Path first = folder;
+    private void add(Subtree subtree) {
+        Map<Key, Path> parents = new HashMap<>();
         for (KeyNode node : subtree.nodes()) {
-            boolean isFirst = folders.isEmpty() && first.equals(folder);
-            Path parent = isFirst ? folder : folders.getOrDefault(node.key().parent(), folder);
+            Path parent = parents.getOrDefault(node.key().parent(), folder);
             Path place = free(parent, fileName(node.key().name().text()));
             if (node.isDirectory()) {
-                folders.put(node.key(), Files.createDirectory(place));
+                parents.put(node.key(), place);
+                directories.add(place);
             } else {
-                Files.write(place, node.value().orElse(Bytes.EMPTY).toArray());
+                files.put(place, node.value().orElse(Bytes.EMPTY));
             }
-            if (isFirst) {
-                first = place;
+            if (node.equals(subtree.nodes().getFirst())) {
+                roots.add(place);
             }
         }
-        return first;
+    }
+
+    /** The folder that {@link #write} creates. */
+    Path folder() {
+        return folder;
+    }
+
+    /** One file or folder for each key that was asked for. */
+    List<Path> roots() {
+        return List.copyOf(roots);
+    }
+
+    /** Writes the files, which only their owner can read. */
+    void write() throws IOException {
+        for (Path directory : directories) {
+            Folders.createPrivate(directory);
+        }
+        for (Map.Entry<Path, Bytes> file : files.entrySet()) {
+            Folders.writePrivate(file.getKey(), file.getValue().toArray());
+        }
     }
 
     /** A name that a file can have on every system, for something that is called so. */
@@ -107,10 +131,11 @@ public final class OutgoingFiles {
         return name.endsWith(".") || name.endsWith(" ") ? name + "_" : name;
     }
 
-    /** Two keys may have the same name where signs are not told apart. */
-    private static Path free(Path parent, String name) {
+    /** Two keys may get the same file name, and some file systems ignore case and Unicode normalization. */
+    private Path free(Path parent, String name) {
         Path place = parent.resolve(name);
-        while (Files.exists(place)) {
+        while (!taken.add(
+                Normalizer.normalize(place.toString(), Normalizer.Form.NFC).toLowerCase(Locale.ROOT))) {
             place = place.resolveSibling(place.getFileName() + "_");
         }
         return place;

@@ -6,7 +6,9 @@ import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.Key;
 import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -17,6 +19,8 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -220,6 +224,20 @@ class RoundTripTest {
                     .isEqualTo(sorted(withTimes(fitted.entries(), FileFormat.FOLDER)));
             assertOnlyReportedLosses(entries, fitted, FileFormat.FOLDER, seed);
         }
+    }
+
+    @Test
+    @DisabledOnOs(OS.WINDOWS)
+    void folderExportIsPrivate(@TempDir Path home) throws Exception {
+        Path folder = home.resolve("secrets");
+        Exports.of(List.of(new FileEntry("default/db", "password")), FileFormat.FOLDER, '/')
+                .write(folder, _ -> {});
+
+        List<String> modes = new ArrayList<>();
+        for (String path : List.of("", "default", "default/db")) {
+            modes.add(PosixFilePermissions.toString(Files.getPosixFilePermissions(folder.resolve(path))));
+        }
+        assertThat(modes).containsExactly("rwx------", "rwx------", "rw-------");
     }
 
     /** Every key is exported with its name and value, or is reported as omitted or renamed. */

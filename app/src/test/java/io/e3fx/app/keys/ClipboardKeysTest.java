@@ -67,6 +67,12 @@ class ClipboardKeysTest {
             public List<Path> preparedFiles(List<Key> keys) {
                 return List.of();
             }
+
+            @Override
+            public void writeFiles() {}
+
+            @Override
+            public void releaseFiles(boolean areUnused) {}
         };
         TreeDrag drag = new TreeDrag(null, drops, _ -> KEY, _ -> {}, _ -> {});
         drag.take(List.of(Key.of("/a")));

@@ -129,4 +129,10 @@ class TreeDragTest implements TreeDrops {
     public List<Path> preparedFiles(List<Key> wanted) {
         return List.of();
     }
+
+    @Override
+    public void writeFiles() {}
+
+    @Override
+    public void releaseFiles(boolean areUnused) {}
 }

@@ -8,6 +8,7 @@ import io.e3fx.launcher.client.Key;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -73,6 +74,11 @@ class OutgoingFilesTest {
     }
 
     private List<Path> write(String... paths) throws Exception {
-        return OutgoingFiles.write(cluster, Stream.of(paths).map(Key::of).toList(), folder, () -> false);
+        Optional<OutgoingFiles> files =
+                OutgoingFiles.read(cluster, Stream.of(paths).map(Key::of).toList(), folder, () -> false);
+        if (files.isPresent()) {
+            files.get().write();
+        }
+        return files.map(OutgoingFiles::roots).orElse(List.of());
     }
 }

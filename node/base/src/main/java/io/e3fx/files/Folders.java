@@ -1,12 +1,17 @@
 package io.e3fx.files;
 
 import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.channels.Channels;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Objects;
+import java.util.Set;
 
 /** Creates and deletes directories. */
 public final class Folders {
@@ -15,6 +20,16 @@ public final class Folders {
     /** Creates a directory and its missing parents with mode 0700, as etcd does. Existing ones are unchanged. */
     public static void createPrivate(Path folder) throws IOException {
         Files.createDirectories(folder, permissions(folder, "rwx------"));
+    }
+
+    /** Writes a file without syncing it. A new file and its missing parents are accessible only to their owner. */
+    public static void writePrivate(Path file, byte[] content) throws IOException {
+        createPrivate(Objects.requireNonNull(file.toAbsolutePath().getParent()));
+        var options = Set.of(StandardOpenOption.CREATE, StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.WRITE);
+        try (OutputStream out =
+                Channels.newOutputStream(Files.newByteChannel(file, options, permissions(file, "rw-------")))) {
+            out.write(content);
+        }
     }
 
     /** Deletes a file, or a directory with its contents, if it exists. Does not follow symbolic links. */

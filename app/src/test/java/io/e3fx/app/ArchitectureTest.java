@@ -50,7 +50,7 @@ class ArchitectureTest {
             timeline: fx members page session
             snapshot: fx members page session
             experiments: fx page
-            local: experiments fx members page session text value
+            local: experiments fx members page session snapshot text value
             leases: fx keys page session
             accounts: fx page session
             storage: fx keys members page session

@@ -8,6 +8,7 @@ import io.e3fx.app.fx.FxExtension;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.search.SearchTool;
 import io.e3fx.app.session.ConnectionWriteRule;
+import io.e3fx.files.Folders;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.snapshot.SnapshotIndex;
 import java.io.IOException;
@@ -97,8 +98,10 @@ class SnapshotTabIT extends V3Window {
         member.close();
 
         Path data = folder.resolve("member/data");
+        Folders.delete(data.resolve("member/wal"));
         openSnapshot(data);
         assertThat(driver.shows("This file has no SHA-256 checksum")).isTrue();
+        assertThat(driver.showsPartly("the latest writes may be missing")).isTrue();
         driver.click("#snapshot-localCopy");
         driver.await("the dialog", () -> driver.isUsable("#new-cluster-from"));
         assertThat(driver.robot()
@@ -106,6 +109,8 @@ class SnapshotTabIT extends V3Window {
                         .queryTextInputControl()
                         .getText())
                 .isEqualTo(data.toString());
+        driver.await("the warning", () -> driver.shows("Start anyway"));
+        assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
         closeDialog();
 
         driver.reveal("/k");

@@ -1,13 +1,17 @@
 package io.e3fx.app.local;
 
+import io.e3fx.app.fx.Background;
+import io.e3fx.app.fx.Banner;
 import io.e3fx.app.fx.Nodes;
 import io.e3fx.app.fx.PathField;
 import io.e3fx.app.fx.RequestDialog;
 import io.e3fx.app.fx.Texts;
+import io.e3fx.app.snapshot.LaterWritesBanner;
 import io.e3fx.icons.Icon;
 import io.e3fx.launcher.cluster.ClusterHome;
 import io.e3fx.launcher.cluster.ClusterSpec;
 import io.e3fx.launcher.cluster.SavedCluster;
+import io.e3fx.snapshot.LaterWrites;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -21,6 +25,7 @@ import javafx.scene.control.ToggleButton;
 import javafx.scene.control.ToggleGroup;
 import javafx.scene.layout.HBox;
 import javafx.stage.Window;
+import javafx.util.Subscription;
 
 /** Asks for the name, size and memory of a new cluster on this machine. */
 public final class NewClusterDialog extends RequestDialog {
@@ -32,6 +37,13 @@ public final class NewClusterDialog extends RequestDialog {
     private final Label remark = Nodes.paragraph("", "dialog-sentence");
     private final MemoryField memory;
     private final PathField from;
+    private final Background background;
+    private final Banner laterWrites = new Banner();
+    private Subscription checking = Subscription.EMPTY;
+
+    /** Whether the WAL of the typed path has been checked, so that any warning is visible. */
+    private boolean isChecked;
+
     private int members;
 
     /**
@@ -45,10 +57,12 @@ public final class NewClusterDialog extends RequestDialog {
             Window owner,
             List<String> taken,
             Optional<Path> snapshot,
+            Background background,
             Texts texts,
             BiConsumer<String, ClusterSpec> start) {
         super(owner, Icon.CLUSTER, texts.get("newCluster.title"), texts.get("local.start"), texts.get("cancel"));
         this.taken = taken;
+        this.background = background;
         this.texts = texts;
         this.start = start;
         memory = new MemoryField(Optional.empty(), texts);
@@ -71,8 +85,37 @@ public final class NewClusterDialog extends RequestDialog {
                         field(texts.get("newCluster.members"), sizes()),
                         remark,
                         memory,
-                        field(texts.get("newCluster.from"), from));
+                        field(texts.get("newCluster.from"), from),
+                        laterWrites);
+        laterWrites.setId("new-cluster-later-writes");
         choose(members);
+        from.typed().textProperty().subscribe(() -> {
+            checking.unsubscribe();
+            showCheck(Optional.empty());
+        });
+        onClosed(() -> checking.unsubscribe());
+        snapshot.ifPresent(path -> check(path, () -> {}));
+    }
+
+    /** Warns if the database lacks writes of its WAL, and otherwise runs {@code ifComplete}. */
+    private void check(Path path, Runnable ifComplete) {
+        checking.unsubscribe();
+        checking = background.runInterruptibly(() -> LaterWrites.of(path), writes -> {
+            showCheck(Optional.of(writes));
+            if (writes instanceof LaterWrites.None) {
+                ifComplete.run();
+            }
+        });
+    }
+
+    private void showCheck(Optional<LaterWrites> result) {
+        boolean wasWarning = laterWrites.isVisible();
+        isChecked = result.isPresent();
+        LaterWritesBanner.show(laterWrites, result.orElseGet(LaterWrites.None::new), texts);
+        if (laterWrites.isVisible() != wasWarning) {
+            action().setText(texts.get(wasWarning ? "local.start" : "newCluster.startAnyway"));
+            fit();
+        }
     }
 
     @Override
@@ -105,6 +148,10 @@ public final class NewClusterDialog extends RequestDialog {
                     from.path().map(SavedCluster::new));
         } catch (IllegalArgumentException _) {
             refuse(texts.get("clusterMemory.invalid"));
+            return;
+        }
+        if (spec.from().isPresent() && !isChecked) {
+            check(spec.from().get().file(), this::send);
             return;
         }
         close();

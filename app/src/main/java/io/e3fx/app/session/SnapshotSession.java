@@ -41,7 +41,8 @@ public final class SnapshotSession implements KeyspaceSession {
                 file.info().compactedRevision(),
                 file.databaseBytes(),
                 index.count(all, all, revision),
-                file.hasHash());
+                file.hasHash(),
+                file.laterWrites());
         access =
                 ClusterAccess.of(List.of(V3Client.SNAPSHOT)).with(ApiVersion.V3).withSeparator(separator);
         writeRule = new ConnectionWriteRule(ConnectionWriteRule.State.SNAPSHOT, this::client);

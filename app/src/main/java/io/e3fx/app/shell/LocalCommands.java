@@ -1,5 +1,6 @@
 package io.e3fx.app.shell;
 
+import io.e3fx.app.fx.Background;
 import io.e3fx.app.fx.SureDialog;
 import io.e3fx.app.fx.Texts;
 import io.e3fx.app.local.LocalClusters;
@@ -34,12 +35,14 @@ final class LocalCommands implements LocalClustersView.Actions {
     private final LocalClusters clusters;
     private final Place place;
     private final PageHost host;
+    private final Background background;
     private final Texts texts;
 
-    LocalCommands(LocalClusters clusters, Place place, PageHost host, Texts texts) {
+    LocalCommands(LocalClusters clusters, Place place, PageHost host, Background background, Texts texts) {
         this.clusters = clusters;
         this.place = place;
         this.host = host;
+        this.background = background;
         this.texts = texts;
     }
 
@@ -76,7 +79,7 @@ final class LocalCommands implements LocalClustersView.Actions {
         List<String> taken = clusters.knownProperty().get().stream()
                 .map(LocalClusters.Known::name)
                 .toList();
-        new NewClusterDialog(host.window(), taken, snapshot, texts, (name, spec) -> {
+        new NewClusterDialog(host.window(), taken, snapshot, background, texts, (name, spec) -> {
                     LocalViewModel cluster = clusters.named(name);
                     cluster.start(spec, endpoints -> show(cluster, endpoints));
                     place.showStart(cluster);

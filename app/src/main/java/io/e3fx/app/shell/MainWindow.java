@@ -72,7 +72,7 @@ public final class MainWindow implements PagesHost, AutoCloseable {
     public MainWindow(Stage stage, LocalClusters clusters, Theme theme, SettingsStore memory, PageContext context) {
         this.stage = stage;
         this.clusters = clusters;
-        this.local = new LocalCommands(clusters, place(), this, context.texts());
+        this.local = new LocalCommands(clusters, place(), this, context.background(), context.texts());
         this.theme = theme;
         this.memory = memory;
         this.context = context;

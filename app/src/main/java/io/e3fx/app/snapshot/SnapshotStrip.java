@@ -52,7 +52,10 @@ public final class SnapshotStrip extends VBox {
                 button(Icon.START, AppCommand.LOCAL_COPY, commands, texts));
         strip.setAlignment(Pos.CENTER_LEFT);
         strip.getStyleClass().add("strip");
-        getChildren().add(strip);
+        Banner laterWrites = new Banner();
+        laterWrites.setId("snapshot-later-writes");
+        LaterWritesBanner.show(laterWrites, snapshot.laterWrites(), texts);
+        getChildren().addAll(strip, laterWrites);
         if (!snapshot.hasHash()) {
             Banner warning = new Banner();
             warning.setId("snapshot-unverified");

@@ -4,6 +4,7 @@ import io.e3fx.launcher.cli.terminal.AnsiColours;
 import io.e3fx.launcher.cli.terminal.Console;
 import io.e3fx.launcher.cluster.ClusterHome;
 import io.e3fx.launcher.cluster.KnownCluster;
+import io.e3fx.snapshot.LaterWrites;
 import io.e3fx.text.SimilarWord;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -39,6 +40,11 @@ record CommandContext(Console console, Map<String, String> environment, ClusterH
 
     void print(List<String> lines) {
         lines.forEach(console.out()::println);
+    }
+
+    /** Warns on standard error if the database at {@code path} lacks writes of its WAL, or may. */
+    void warnOfLaterWrites(Path path, LaterWrites writes) {
+        writes.warning(path).ifPresent(warning -> console.err().println("e3fx: warning: " + warning));
     }
 
     /**

@@ -187,7 +187,8 @@ final class DuCommand implements Callable<Integer> {
         }
         try {
             SnapshotIndex index = SnapshotIndex.open(path, Runtime.getRuntime().maxMemory() / 3 * 2, _ -> {});
-            try (SnapshotFile _ = index.file()) {
+            try (SnapshotFile opened = index.file()) {
+                place.warnOfLaterWrites(path, opened.laterWrites());
                 return SnapshotUsage.of(index, Bytes.of(prefix), separator);
             }
         } catch (SnapshotException e) {

@@ -7,6 +7,7 @@ import io.e3fx.launcher.cluster.ClusterSpec;
 import io.e3fx.launcher.cluster.NodeRuntime;
 import io.e3fx.launcher.cluster.SavedCluster;
 import io.e3fx.launcher.cluster.TemporaryCluster;
+import io.e3fx.snapshot.LaterWrites;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -100,6 +101,9 @@ final class RunCommand implements Callable<Integer> {
         try (Interruption _ = new Interruption();
                 TemporaryCluster cluster = new TemporaryCluster()) {
             wanted.checkSnapshot();
+            if (from.isPresent()) {
+                context.warnOfLaterWrites(from.get(), LaterWrites.of(from.get()));
+            }
             ClusterLayout layout = cluster.start(wanted, NodeRuntime.find());
             return await(start(cluster.home(), layout));
         } catch (ClusterException e) {

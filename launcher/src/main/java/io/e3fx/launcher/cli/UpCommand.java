@@ -8,6 +8,7 @@ import io.e3fx.launcher.cluster.KnownCluster;
 import io.e3fx.launcher.cluster.LocalCluster;
 import io.e3fx.launcher.cluster.NodeRuntime;
 import io.e3fx.launcher.cluster.SavedCluster;
+import io.e3fx.snapshot.LaterWrites;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -138,6 +139,7 @@ final class UpCommand implements Callable<Integer> {
             if (from.isPresent()) {
                 wished.checkSnapshot();
                 checkPlace(from.get(), known);
+                place.warnOfLaterWrites(from.get(), LaterWrites.of(from.get()));
             }
             if (fresh && known.exists()) {
                 yes.confirmWipe(place, known);

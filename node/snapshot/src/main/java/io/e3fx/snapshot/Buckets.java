@@ -142,12 +142,12 @@ final class Buckets {
         return new Role(bytes(fields, 1).toStringUtf8(), permissions);
     }
 
-    private static long varint(UnknownFieldSet fields, int number) {
+    static long varint(UnknownFieldSet fields, int number) {
         List<Long> values = fields.getField(number).getVarintList();
         return values.isEmpty() ? 0 : values.getLast();
     }
 
-    private static ByteString bytes(UnknownFieldSet fields, int number) {
+    static ByteString bytes(UnknownFieldSet fields, int number) {
         List<ByteString> values = fields.getField(number).getLengthDelimitedList();
         return values.isEmpty() ? ByteString.EMPTY : values.getLast();
     }

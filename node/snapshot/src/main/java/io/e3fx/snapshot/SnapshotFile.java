@@ -28,6 +28,7 @@ public final class SnapshotFile implements Closeable {
     private final BoltReader reader;
     private final Page keys;
     private final SnapshotInfo info;
+    private final LaterWrites laterWrites;
 
     /** Receives the changes of a snapshot. */
     public interface ChangeVisitor {
@@ -41,7 +42,7 @@ public final class SnapshotFile implements Closeable {
         void visit(Change change, Location location) throws IOException, InterruptedException;
     }
 
-    private SnapshotFile(DatabaseFile file) throws IOException, InterruptedException {
+    private SnapshotFile(Path path, DatabaseFile file) throws IOException, InterruptedException {
         this.file = file;
         this.reader = new BoltReader(file);
         Map<String, Page> buckets = reader.buckets();
@@ -58,6 +59,8 @@ public final class SnapshotFile implements Closeable {
         long[] lastRevision = {0};
         reader.forLastLeaf(keys, entry -> lastRevision[0] = Buckets.revision(entry.key()));
         this.info = Buckets.info(rows, lastRevision[0]);
+        this.laterWrites =
+                file.hasHash() ? new LaterWrites.None() : WalReader.laterWrites(locate(path), info.raftIndex());
     }
 
     static List<Pair> pairs(BoltReader reader, Page bucket) throws IOException, InterruptedException {
@@ -80,6 +83,16 @@ public final class SnapshotFile implements Closeable {
         return open(path, progress, (file, _) -> file);
     }
 
+    static SnapshotFile openUnverified(Path path) throws IOException, InterruptedException {
+        DatabaseFile file = DatabaseFile.open(locate(path), _ -> {});
+        try {
+            return new SnapshotFile(path, file);
+        } catch (IOException | InterruptedException | RuntimeException e) {
+            file.close();
+            throw e;
+        }
+    }
+
     /** The first work on a file. */
     interface Reading<T> {
         T read(SnapshotFile file, DoubleConsumer progress) throws IOException, InterruptedException;
@@ -96,7 +109,8 @@ public final class SnapshotFile implements Closeable {
         Thread.ofPlatform().name("snapshot-hash").daemon().start(hashMatches);
         try {
             T result = reading.read(
-                    new SnapshotFile(file), share -> progress.accept(decompressed[0] + (1 - decompressed[0]) * share));
+                    new SnapshotFile(path, file),
+                    share -> progress.accept(decompressed[0] + (1 - decompressed[0]) * share));
             if (!hashMatches.get()) {
                 throw SnapshotException.corrupt("its SHA-256 does not match its content");
             }
@@ -122,11 +136,16 @@ public final class SnapshotFile implements Closeable {
     }
 
     /**
-     * Whether the file has a SHA-256, which was then verified. A member's database has none; it may lack the last writes, and a
+     * Whether the file has a SHA-256, which was then verified. A member's database has none, and a
      * copy that was made during writes may be inconsistent.
      */
     public boolean hasHash() {
         return file.hasHash();
+    }
+
+    /** The writes that the database lacked when it was opened. Whoever shows or copies its keys reports them. */
+    public LaterWrites laterWrites() {
+        return laterWrites;
     }
 
     /** The size of the database, with its free pages. */

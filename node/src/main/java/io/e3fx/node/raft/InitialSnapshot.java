@@ -21,6 +21,8 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import org.apache.ratis.server.protocol.TermIndex;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * A file of {@code e3fx save} or {@code etcdctl snapshot save}. A new cluster begins with its keys, leases, users and roles; all
@@ -29,6 +31,8 @@ import org.apache.ratis.server.protocol.TermIndex;
  * @param file where it is
  */
 public record InitialSnapshot(Path file) {
+    private static final Logger log = LoggerFactory.getLogger(InitialSnapshot.class);
+
     /** The place before the first entry that the founders put into the log. */
     private static final TermIndex FIRST = TermIndex.valueOf(0, 0);
 
@@ -60,6 +64,7 @@ public record InitialSnapshot(Path file) {
 
     private State read(Membership members, Heap heap) throws IOException, InterruptedException {
         try (SnapshotFile ofEtcd = SnapshotFile.open(file, _ -> {})) {
+            ofEtcd.laterWrites().warning(file).ifPresent(log::warn);
             return EtcdSnapshots.read(ofEtcd, members, heap);
         } catch (SnapshotException e) {
             if (e.reason() != SnapshotException.Reason.E3FX_SAVE) {

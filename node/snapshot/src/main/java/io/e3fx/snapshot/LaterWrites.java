@@ -1,0 +1,52 @@
+package io.e3fx.snapshot;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/**
+ * Whether etcd has accepted writes that a database lacks. etcd syncs a write to its WAL before it responds, but commits
+ * {@code member/snap/db} in batches and replays the rest when it starts. We read only the database.
+ */
+public sealed interface LaterWrites {
+
+    /** A file of {@code etcdctl snapshot save}, or a database whose WAL has no later write. */
+    record None() implements LaterWrites {}
+
+    /**
+     * The WAL has writes after the last entry that the database records as applied.
+     *
+     * @param count positive; includes requests that changed nothing or were never committed
+     */
+    record InWal(long count) implements LaterWrites {}
+
+    /** A member's database whose WAL is elsewhere, unreadable or incomplete. */
+    record Unknown() implements LaterWrites {}
+
+    /**
+     * Checks a file or data directory without reading its keys. A file that is not a usable snapshot has none: opening it reports
+     * why.
+     */
+    static LaterWrites of(Path path) throws InterruptedException {
+        try (SnapshotFile file = SnapshotFile.openUnverified(path)) {
+            return file.laterWrites();
+        } catch (IOException _) {
+            return new None();
+        }
+    }
+
+    /** One line for the command line or a log about the file or data directory at {@code path}; empty if it lacks nothing. */
+    default Optional<String> warning(Path path) {
+        String remedy = " To include them, run 'etcdctl snapshot save' while etcd is running on that data directory.";
+        return switch (this) {
+            case None _ -> Optional.empty();
+            case InWal(long count) ->
+                Optional.of(path + ": etcd's WAL has " + count + (count == 1 ? " write" : " writes")
+                        + " after the database's last commit. Only the database is read, so the latest writes may be missing."
+                        + remedy);
+            case Unknown _ ->
+                Optional.of(path + ": this is a member's database, and its WAL could not be checked."
+                        + " The latest writes may be missing." + remedy);
+        };
+    }
+}

@@ -24,16 +24,23 @@ final class DragDeparture {
 
     private @Nullable Point2D lastOver;
     private int pollsLeft = INSIDE;
+    private boolean hasMoved;
 
     void over(Point2D pointer) {
         lastOver = pointer;
+        hasMoved = false;
         pollsLeft = INSIDE;
     }
 
     /** The pointer enters another window only by moving. */
     void exited(Point2D pointer) {
-        boolean hasMoved = lastOver == null || lastOver.distance(pointer) >= 1;
+        hasMoved = lastOver == null || lastOver.distance(pointer) >= 1;
         pollsLeft = hasMoved ? POLLS_AFTER_MOVE : POLLS_AFTER_REST;
+    }
+
+    /** Whether the pointer was last seen at rest in the window. */
+    boolean restsInside() {
+        return lastOver != null && !hasMoved;
     }
 
     /** Returns whether the drag, which is still in progress, is outside the window. */

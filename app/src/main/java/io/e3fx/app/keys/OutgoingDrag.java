@@ -50,7 +50,8 @@ final class OutgoingDrag {
             if (!isDroppedInside && event.getTransferMode() != null) {
                 drops.writeFiles(); // The drop came before the next poll.
             }
-            drops.releaseFiles(isDroppedInside);
+            // Windows may report no transfer mode even though Explorer took the files.
+            drops.releaseFiles(isDroppedInside || (event.getTransferMode() == null && departure.restsInside()));
         }
     }
 

@@ -17,6 +17,7 @@ class DragDepartureTest {
         departure.over(INSIDE);
         assertThat(leavesWithin(Duration.ofMinutes(1))).isFalse();
         departure.exited(BESIDE);
+        assertThat(departure.restsInside()).isFalse();
         assertThat(leavesWithin(Duration.ofMillis(100))).isTrue();
     }
 
@@ -24,6 +25,7 @@ class DragDepartureTest {
     void waitsForTheAnimationOfCancelledDrag() {
         departure.over(INSIDE);
         departure.exited(INSIDE);
+        assertThat(departure.restsInside()).isTrue();
         assertThat(leavesWithin(Duration.ofMillis(600))).isFalse();
         assertThat(leavesWithin(Duration.ofMillis(600))).isTrue();
     }

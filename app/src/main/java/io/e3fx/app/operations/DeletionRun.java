@@ -60,7 +60,7 @@ public final class DeletionRun implements Job {
                                 ? new Write.DeleteTree(node.key(), revision)
                                 : new Write.DeleteIf(node.key(), Condition.prevIndex(node.modRevision()))))
                 .toList();
-        task.apply(groups, failed -> {
+        task.apply(groups, DirectoryCount.keyCounts(keys, deleted, task::isOver), failed -> {
             KeyNode node = deleted.get(failed.groupIndex());
             if (node.isDirectory() && revision.isPresent() && failed.result() instanceof WriteResult.Conflict) {
                 modified.add(node);

@@ -8,6 +8,10 @@ import io.e3fx.app.session.Revisions;
 import io.e3fx.app.session.Subtree;
 import io.e3fx.app.session.SubtreeReader;
 import io.e3fx.launcher.client.Key;
+import io.e3fx.launcher.client.KeyNode;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
@@ -38,13 +42,30 @@ sealed interface DirectoryCount {
                                 .filter(key -> !key.isDirectory() && key.modRevision() <= maxRevision)
                                 .count(),
                         subtree.directoryCount() - 1,
-                        subtree.nodes().size() <= undoable.maxNodes()
-                                && subtree.valueBytes() <= undoable.maxValueBytes());
+                        revisions.isPresent()
+                                || (subtree.nodes().size() <= undoable.maxNodes()
+                                        && subtree.valueBytes() <= undoable.maxValueBytes()));
             case SubtreeReader.Result.TooLarge(int seen) ->
                 revisions.map(v3 -> withoutReading(v3, directory)).orElse(new AtLeast(seen - 1));
             case SubtreeReader.Result.Missing _, SubtreeReader.Result.Cancelled _ -> new Missing();
             case SubtreeReader.Result.Failed(Problem problem) -> new Failed(problem);
         };
+    }
+
+    /** The number of keys in each directory among the nodes, where it can be found out. Blocks. */
+    static Map<Key, Integer> keyCounts(KeyAccess keys, List<KeyNode> nodes, BooleanSupplier isCancelled) {
+        Map<Key, Integer> counts = new HashMap<>();
+        for (KeyNode node : nodes) {
+            if (node.isDirectory() && !isCancelled.getAsBoolean()) {
+                DirectoryCount count = keys.revisions()
+                        .map(v3 -> withoutReading(v3, node.key()))
+                        .orElseGet(() -> of(keys, node.key(), Long.MAX_VALUE, isCancelled));
+                if (count instanceof Exact exact) {
+                    counts.put(node.key(), exact.keys());
+                }
+            }
+        }
+        return counts;
     }
 
     private static DirectoryCount withoutReading(Revisions revisions, Key directory) {

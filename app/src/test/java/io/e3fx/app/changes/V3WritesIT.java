@@ -124,6 +124,12 @@ abstract class V3WritesIT {
     }
 
     @Test
+    void deletingADirectoryReportsItsKeys() throws Exception {
+        List.of("/d", "/d/a", "/d/sub/b", "/d0").forEach(key -> curl.put(key, "v"));
+        assertThat(deletion("/d").run(MONITOR).applied()).isEqualTo(KeyTally.of(KeyTally.Effect.DELETE, 3));
+    }
+
+    @Test
     void aRejectedWriteRevokesTheNewLease() throws Exception {
         curl.put("/a", "v");
         List<Long> before = other.leases().ids();

@@ -160,15 +160,22 @@ public final class MaintenanceViewModel implements AutoCloseable {
 
     /** Names the members that the action will skip, or says that a snapshot may be stale; empty if neither applies. */
     String caveat(Action action) {
+        MaintenanceMembers members = members();
+        String skipped = skipped(members.skipped());
         return switch (action) {
-            case RECLAIM, DEFRAGMENT, MOVE_LEADER -> skipped();
-            case SNAPSHOT -> members().ready().isEmpty() ? texts.get("maintenance.SNAPSHOT.noQuorum") : skipped();
+            case RECLAIM ->
+                members.missingVoters().isEmpty()
+                        ? skipped
+                        : texts.join(
+                                texts.get("maintenance.missing", withReasons(members.missingVoters())),
+                                texts.get("maintenance.RECLAIM.unreachable"));
+            case DEFRAGMENT, MOVE_LEADER -> skipped;
+            case SNAPSHOT -> members.ready().isEmpty() ? texts.get("maintenance.SNAPSHOT.noQuorum") : skipped;
             case COMPACT, DISARM -> "";
         };
     }
 
-    private String skipped() {
-        List<MemberView> skipped = members().skipped();
+    private String skipped(List<MemberView> skipped) {
         return skipped.isEmpty() ? "" : texts.get("maintenance.skipped", withReasons(skipped));
     }
 
@@ -278,7 +285,7 @@ public final class MaintenanceViewModel implements AutoCloseable {
                 progress.set(Optional.of(told.getLast()));
             }
         });
-        String skipped = action.hasSteps() ? skipped() : "";
+        List<MemberView> skipped = action.hasSteps() ? members().skipped() : List.of();
         background.run(() -> work.apply(new Steps(action, steps)), result -> {
             progress.set(Optional.empty());
             outcome.set(words(action, result, done, skipped));
@@ -286,7 +293,12 @@ public final class MaintenanceViewModel implements AutoCloseable {
         });
     }
 
-    private String words(Action action, Result result, Supplier<String> done, String skipped) {
+    private String words(Action action, Result result, Supplier<String> done, List<MemberView> notReady) {
+        // Without quorum, a snapshot comes from a member that is not ready.
+        String skipped = skipped(notReady.stream()
+                .filter(member ->
+                        !(result instanceof Result.Saved saved && saved.member().equals(member.name())))
+                .toList());
         return switch (result) {
             case Result.Done _ -> texts.join(done.get(), skipped);
             case Result.Saved(Path file, String member, long revision, boolean isCurrent) ->
@@ -309,7 +321,8 @@ public final class MaintenanceViewModel implements AutoCloseable {
             case Result.NotWritten(String details) -> texts.get("maintenance.notWritten", details);
             case Result.Unreachable(List<MemberView> members) ->
                 texts.join(
-                        texts.get("maintenance.unavailable", withReasons(members)),
+                        texts.get("maintenance.notDone"),
+                        texts.get("maintenance.missing", withReasons(members)),
                         action == Action.RECLAIM ? texts.get("maintenance.RECLAIM.unreachable") : "");
             case Result.OverQuota(String member, long bytes, long quotaBytes) ->
                 texts.join(

@@ -28,7 +28,7 @@ public record MaintenanceMembers(ClusterView cluster) {
     }
 
     /** The skipped voters that have a database. */
-    List<MemberView> missingVoters() {
+    public List<MemberView> missingVoters() {
         return skipped().stream()
                 .filter(member -> !member.isLearner() && member.standing() != Standing.UNSTARTED)
                 .toList();

@@ -107,6 +107,12 @@ class MaintenanceViewTest {
         assertThat(shows(robot, "may lack later writes")).isTrue();
     }
 
+    @Test
+    void reclaimSaysBeforehandThatItNeedsAMissingVoter(FxRobot robot) {
+        show(robot);
+        assertThat(model.caveat(Action.RECLAIM)).startsWith("Not available: etcd4 (Isolated). Reclaiming needs");
+    }
+
     private void show(FxRobot robot) {
         ClusterView cluster = new ClusterView(
                 List.of(

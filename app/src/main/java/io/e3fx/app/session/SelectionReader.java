@@ -107,7 +107,7 @@ public final class SelectionReader {
                 OptionalLong.empty()));
     }
 
-    private final class Response implements Listing {
+    private static final class Response implements Listing {
         private final Sink sink;
         private final List<Key> directories = new ArrayList<>();
         private boolean isEmpty = true;

@@ -4,6 +4,7 @@ import io.e3fx.icons.Icon;
 import io.e3fx.icons.IconView;
 import javafx.geometry.Pos;
 import javafx.geometry.Rectangle2D;
+import javafx.scene.Scene;
 import javafx.scene.control.ButtonType;
 import javafx.scene.control.ChoiceBox;
 import javafx.scene.control.ComboBox;
@@ -24,6 +25,8 @@ import javafx.stage.Window;
 
 /** Keeps dialogs as high as what is in them, and on the screen. */
 public final class Dialogs {
+
+    private static final double MAX_BORDER_PIXELS = 12;
 
     private Dialogs() {}
 
@@ -80,7 +83,7 @@ public final class Dialogs {
         DialogPane pane = dialog.getDialogPane();
         Window window = pane.getScene().getWindow();
         pane.applyCss();
-        double edges = window.getHeight() - pane.getScene().getHeight();
+        double edges = frameHeight(pane.getScene());
         Rectangle2D screen = Screen.getScreensForRectangle(window.getX(), window.getY(), 1, 1).stream()
                 .findFirst()
                 .orElseGet(Screen::getPrimary)
@@ -88,5 +91,14 @@ public final class Dialogs {
         double height = Math.min(pane.prefHeight(pane.getWidth()) + edges, screen.getHeight());
         window.setHeight(height);
         window.setY(Math.max(screen.getMinY(), Math.min(window.getY(), screen.getMaxY() - height)));
+    }
+
+    /**
+     * The height of the title bar and the borders. A scene follows a resized window only when the window manager has
+     * responded; until then their difference says nothing, and the bottom border is taken to be as wide as the left one.
+     */
+    private static double frameHeight(Scene scene) {
+        double bottom = scene.getWindow().getHeight() - scene.getHeight() - scene.getY();
+        return scene.getY() + (bottom >= 0 && bottom <= MAX_BORDER_PIXELS ? bottom : scene.getX());
     }
 }

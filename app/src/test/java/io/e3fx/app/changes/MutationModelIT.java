@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.CuttableProxy;
 import io.e3fx.app.OneMember;
+import io.e3fx.app.exchange.DifferenceSurvey;
 import io.e3fx.app.operations.OnExisting;
 import io.e3fx.app.operations.OperationLimits;
 import io.e3fx.app.operations.Transfer;
@@ -19,9 +20,11 @@ import io.e3fx.launcher.client.Credentials;
 import io.e3fx.launcher.client.Endpoint;
 import io.e3fx.launcher.client.Key;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -54,6 +57,7 @@ abstract class MutationModelIT {
             cluster.enableAuth();
             copyToV2StaysInItsDestination(cluster, session);
 
+            importRejectsUndoubledQuotes(session, folder);
             ModelFaults faults = new ModelFaults(proxy);
             for (long seed = first; seed < first + count; seed++) {
                 Session restricted = session(proxy, "user" + seed);
@@ -81,6 +85,13 @@ abstract class MutationModelIT {
         assertThat(v2.takeWrites())
                 .extracting(write -> write.key().text())
                 .containsExactly("/copy", "/copy/x", "/copy/d");
+    }
+
+    private static void importRejectsUndoubledQuotes(Session session, Path folder) throws IOException {
+        Path file = Files.writeString(folder.resolve("quotes.csv"), "key,value\ndb,\"{\"host\":\"db1\"}\"\n");
+        ModelPlans plans = new ModelPlans(new ModelPlans.User(session, _ -> true), Map.of());
+        assertThat(plans.survey().ofFile(file, "/csv", DifferenceSurvey.Scope.THERE, () -> false))
+                .isInstanceOf(DifferenceSurvey.Result.Unfit.class);
     }
 
     private static Session session(CuttableProxy proxy, String user) {

@@ -155,9 +155,7 @@ public final class EventsTool implements EventsView.Actions, Tool {
     private boolean isOfWindow(Event event) {
         return isOwn(event)
                 || page.host().clusters().stream()
-                        .filter(other -> other.session()
-                                .clusterId()
-                                .equals(cluster.session().clusterId()))
+                        .filter(other -> other.session().hasSameKeys(cluster.session()))
                         .anyMatch(other ->
                                 other.isOwn(event.node().key(), event.node().modRevision()));
     }

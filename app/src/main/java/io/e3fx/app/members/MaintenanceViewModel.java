@@ -117,13 +117,17 @@ public final class MaintenanceViewModel implements AutoCloseable {
 
     private void ask() {
         isAsking = true;
-        look(() -> background.mailbox().postAfter(PAUSE, this::askAgain));
+        ClusterView now = cluster.get();
+        background.poll(
+                () -> maintenance.look(now),
+                () -> background.mailbox().postAfter(PAUSE, this::askAgain),
+                overview::set);
     }
 
     void look(Runnable then) {
         ClusterView now = cluster.get();
-        background.run(() -> maintenance.look(now), told -> {
-            overview.set(told);
+        background.run(() -> maintenance.look(now), result -> {
+            overview.set(result);
             then.run();
         });
     }

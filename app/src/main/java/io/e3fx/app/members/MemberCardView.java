@@ -140,6 +140,7 @@ final class MemberCardView extends VBox {
         icon.show(look.icon());
         role.setText(look.word());
         url.setText(member.clientUrl().map(Object::toString).orElse(NOTHING));
+        copy.setDisable(member.clientUrl().isEmpty());
         term.setText(text(member.raftTerm()));
         raftIndex.setText(text(member.raftIndex()));
         lag.setText(text(lagEntries));

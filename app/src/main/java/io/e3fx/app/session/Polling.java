@@ -62,6 +62,6 @@ public final class Polling {
         if (!thread.isInterrupted()) {
             thread.getUncaughtExceptionHandler().uncaughtException(thread, defect);
         }
-        return new Problem.NotEtcd(0, "unexpected error: " + defect);
+        return new Problem.Defect(defect.toString());
     }
 }

@@ -45,6 +45,9 @@ public sealed interface Problem {
     /** Something answered, but not as the v2 API does. */
     record NotEtcd(int httpStatus, String details) implements Problem {}
 
+    /** The app itself has thrown an exception. */
+    record Defect(String details) implements Problem {}
+
     /** A write was sent and not answered: it may have happened. */
     record Unknown(String details) implements Problem {}
 

@@ -40,6 +40,7 @@ public final class ProblemTexts implements Function<Problem, String> {
             case Problem.NotEtcd reply when reply.httpStatus() == NOT_FOUND -> texts.get("problem.v2off");
             case Problem.NotEtcd reply when reply.httpStatus() == MISDIRECTED -> texts.get("problem.host");
             case Problem.NotEtcd _ -> texts.get("problem.notetcd");
+            case Problem.Defect(String details) -> texts.get("problem.defect", details);
             case Problem.Unknown _ -> texts.get("problem.unknown");
         };
     }

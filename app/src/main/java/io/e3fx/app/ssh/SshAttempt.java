@@ -97,6 +97,9 @@ final class SshAttempt {
             }
         } catch (IOException e) {
             return new SshFailure(host, Kind.DISCONNECTED, String.valueOf(e.getMessage()));
+        } catch (RuntimeException defect) {
+            // Reported and retried like a dropped connection; otherwise the tunnel would stay "connecting".
+            return new SshFailure(host, Kind.DISCONNECTED, defect.toString());
         }
     }
 

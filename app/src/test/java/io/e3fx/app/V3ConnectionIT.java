@@ -13,7 +13,7 @@ import io.e3fx.app.session.ClusterAccess;
 import io.e3fx.app.session.ClusterView;
 import io.e3fx.app.session.ConnectionCheck;
 import io.e3fx.app.session.ConnectionFinding;
-import io.e3fx.app.session.ConnectionWriteRule;
+import io.e3fx.app.session.KubernetesGuard;
 import io.e3fx.app.session.LoggedRequest;
 import io.e3fx.app.session.Problem;
 import io.e3fx.app.session.ReadResult;
@@ -391,20 +391,26 @@ class V3ConnectionIT {
     @Test
     void aDeniedReadDoesNotTurnOffTheProtectionOfKubernetesKeys() throws Exception {
         Session session = openAs("p");
-        etcdctl(ROOT + "put /registry/pods/a v", ROOT + "role grant-permission r --prefix read /registry/");
+        etcdctl(
+                ROOT + "put /registry/pods/a k8s:enc:aescbc:v1:key1:x",
+                ROOT + "role grant-permission r --prefix read /registry/");
         next(WatchUpdate.Live.class);
         assertThat(keys(session)).contains("/registry/pods/a");
 
         etcdctl(ROOT + "role revoke-permission r --prefix /registry/");
-        assertThat(session.writeRule().look()).isEqualTo(ConnectionWriteRule.State.UNKNOWN);
+        KubernetesGuard guard = new KubernetesGuard(session.keys().revisions(), () -> {});
+        assertThat(guard.check(List.of(), List.of())).isPresent();
 
         etcdctl(ROOT + "role grant-permission r --prefix read /registry/");
-        assertThat(session.writeRule().look()).isEqualTo(ConnectionWriteRule.State.KUBERNETES);
+        assertThat(guard.check(List.of(), List.of())).isPresent();
+        assertThat(guard.state()).isEqualTo(KubernetesGuard.State.GUARDING);
     }
 
     @Test
     void aUserWithoutAPermissionForKubernetesKeysMayWrite() throws Exception {
-        assertThat(openAs("p").writeRule().look()).isEqualTo(ConnectionWriteRule.State.ALLOWED);
+        assertThat(new KubernetesGuard(openAs("p").keys().revisions(), () -> {})
+                        .check(List.of(Key.of("/b/k")), List.of()))
+                .isEmpty();
     }
 
     @Test

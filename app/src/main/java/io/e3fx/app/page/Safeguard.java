@@ -71,7 +71,7 @@ public final class Safeguard {
             marks.getChildren().add(unchecked);
         }
         Nodes.show(production, false);
-        show(writeRule.state());
+        show();
     }
 
     /** The marks at the top of the page. */
@@ -97,10 +97,10 @@ public final class Safeguard {
     /** Keeps the marks up to date. */
     public Subscription follow() {
         return Subscription.combine(
-                cluster.guardStateProperty().subscribe(() -> show(writeRule.state())),
+                cluster.guardStateProperty().subscribe(() -> show()),
                 cluster.statusProperty().subscribe(_ -> {
-                    if (writeRule.state().forbids() != isReadOnly.get()) {
-                        show(writeRule.state());
+                    if (writeRule.allowsWrites() == isReadOnly.get()) {
+                        show();
                     }
                 }));
     }
@@ -114,12 +114,12 @@ public final class Safeguard {
     /** Whether keys may be changed; if not, the user sees a warning. */
     public boolean mayWrite() {
         return allowsOrWarns(
-                !writeRule.state().forbids() && cluster.kubernetesGuard().state() != KubernetesGuard.State.GUARDING);
+                writeRule.allowsWrites() && cluster.kubernetesGuard().state() != KubernetesGuard.State.GUARDING);
     }
 
     /** Whether the cluster may be changed in a way that changes no key; if not, the user sees a warning. */
     public boolean mayMaintain() {
-        return allowsOrWarns(!writeRule.state().forbids());
+        return allowsOrWarns(writeRule.allowsWrites());
     }
 
     private boolean allowsOrWarns(boolean isAllowed) {
@@ -168,7 +168,7 @@ public final class Safeguard {
 
     private void allow() {
         writeRule.allow();
-        show(writeRule.state());
+        show();
         host.toast(text("readOnly.allowed"));
     }
 
@@ -187,13 +187,13 @@ public final class Safeguard {
     }
 
     /** The guard's banner waits until the connection allows changes. */
-    private void show(ConnectionWriteRule.State state) {
-        isReadOnly.set(state.forbids());
+    private void show() {
+        isReadOnly.set(!writeRule.allowsWrites());
         marks.getChildren().removeAll(readOnly, kubernetes);
         KubernetesGuard.State guard = cluster.guardStateProperty().get();
-        if (state.forbids() && state != ConnectionWriteRule.State.SNAPSHOT) {
+        if (writeRule.look() == ConnectionWriteRule.State.READ_ONLY) {
             marks.getChildren().add(readOnly);
-            readOnly.say(Banner.Tone.INFO, text("readOnly.title"), text("readOnly." + state), allow);
+            readOnly.say(Banner.Tone.INFO, text("readOnly.title"), text("readOnly.READ_ONLY"), allow);
         } else if (guard == KubernetesGuard.State.GUARDING) {
             marks.getChildren().add(kubernetes);
             kubernetes.say(Banner.Tone.WARNING, text("readOnly.title"), text("readOnly.KUBERNETES"), lift);

@@ -267,12 +267,11 @@ public record ClusterAccess(
                 : options;
     }
 
-    /** The write rule's first state; keys of the v2 API are never those of Kubernetes. */
+    /** The write rule's first state. */
     ConnectionWriteRule.State writing() {
-        if (cautions.contains(WriteCaution.READ_ONLY)) {
-            return ConnectionWriteRule.State.READ_ONLY;
-        }
-        return api == ApiVersion.V2 ? ConnectionWriteRule.State.ALLOWED : ConnectionWriteRule.State.UNKNOWN;
+        return cautions.contains(WriteCaution.READ_ONLY)
+                ? ConnectionWriteRule.State.READ_ONLY
+                : ConnectionWriteRule.State.ALLOWED;
     }
 
     /**

@@ -80,7 +80,7 @@ public final class Session implements KeyspaceSession, RawRequests {
             InstantSource clock) {
         this.access = access;
         this.cluster = new ClusterIdentity(access.startToAsk());
-        this.writeRule = new ConnectionWriteRule(access.writing(), this::client);
+        this.writeRule = new ConnectionWriteRule(access.writing());
         ClientOptions options = access.options(cluster).withWriting(writeRule);
         RequestLog actions = new RequestLog(LoggedRequest.Origin.ACTION, clock, requests);
         this.client = Clients.open(access, options.withListener(actions));
@@ -171,10 +171,6 @@ public final class Session implements KeyspaceSession, RawRequests {
     @Override
     public ConnectionWriteRule writeRule() {
         return writeRule;
-    }
-
-    private ClusterClient client() {
-        return client;
     }
 
     @Override

@@ -45,7 +45,7 @@ public final class SnapshotSession implements KeyspaceSession {
                 file.laterWrites());
         access =
                 ClusterAccess.of(List.of(V3Client.SNAPSHOT)).with(ApiVersion.V3).withSeparator(separator);
-        writeRule = new ConnectionWriteRule(ConnectionWriteRule.State.SNAPSHOT, this::client);
+        writeRule = new ConnectionWriteRule(ConnectionWriteRule.State.SNAPSHOT);
         client = Clients.ofSnapshot(index, access.anyCluster().withWriting(writeRule));
         keys = keysOf(client);
     }
@@ -161,10 +161,6 @@ public final class SnapshotSession implements KeyspaceSession {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-    }
-
-    private ClusterClient client() {
-        return client;
     }
 
     private KeyAccess keysOf(ClusterClient reader) {

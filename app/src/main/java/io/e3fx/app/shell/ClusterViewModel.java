@@ -22,7 +22,6 @@ import io.e3fx.app.page.PageContext;
 import io.e3fx.app.page.ShownCluster;
 import io.e3fx.app.requests.RequestsViewModel;
 import io.e3fx.app.session.ClusterView;
-import io.e3fx.app.session.ConnectionWriteRule;
 import io.e3fx.app.session.KeyspaceSession;
 import io.e3fx.app.session.KubernetesGuard;
 import io.e3fx.app.session.LoggedRequest;
@@ -93,10 +92,7 @@ public final class ClusterViewModel implements ShownCluster, AutoCloseable {
         background = context.background();
         guard = new KubernetesGuard(
                 session.keys().revisions().filter(_ -> !session.isSnapshot()), () -> mailbox.post(this::showGuard));
-        if (session.writeRule().state() == ConnectionWriteRule.State.UNKNOWN) {
-            // The connection's own test for Kubernetes would block maintenance too.
-            session.writeRule().allow();
-        }
+
         health = new HealthViewModel(session, context.texts(), context.clock());
         Runnable checkHealth = () -> health.accept(members.clusterProperty().get(), status.get());
         subscriptions.add(members.clusterProperty().subscribe(checkHealth));

@@ -115,7 +115,7 @@ public final class TimelineViewModel implements AutoCloseable {
             probes.drain().forEach(history::record);
         });
         rejection.set(Optional.empty());
-        loop = session.filter(open -> probing.get() && !open.writeRule().state().forbids())
+        loop = session.filter(open -> probing.get() && open.writeRule().allowsWrites())
                 .flatMap(KeyspaceSession::writeProbe)
                 .map(probe -> new ProbeLoop(probe, clock));
         countShown(0);

@@ -7,10 +7,6 @@ public interface WriteRule {
     /** All writes are allowed. */
     WriteRule ALLOWED = () -> true;
 
-    /**
-     * Whether writes may be sent. May ask the cluster, by reading alone.
-     *
-     * @throws EtcdException when that is not known; then nothing is sent
-     */
-    boolean allowsWrites() throws EtcdException, InterruptedException;
+    /** Whether writes may be sent. */
+    boolean allowsWrites();
 }

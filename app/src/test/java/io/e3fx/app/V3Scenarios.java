@@ -116,6 +116,7 @@ abstract class V3Scenarios extends V3Window {
         driver.type("data");
         driver.press(KeyCode.ENTER);
         driver.await("the plan", () -> driver.showsPartly("Move 3 keys"));
+        driver.await("the focus on Cancel", () -> driver.hasFocus("#dialog-cancel"));
         assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
         driver.click("#dialog-action");
         // The finished task selects its target, which must not happen after the next step.

@@ -82,6 +82,12 @@ public record KeyTally(Map<Effect, Integer> counts) {
         return counts.getOrDefault(effect, 0);
     }
 
+    /** Whether any existing key is overwritten or loses its name. */
+    public boolean isDestructive() {
+        return Stream.of(Effect.MOVE, Effect.UPDATE, Effect.DELETE, Effect.DELETE_TREE)
+                .anyMatch(counts::containsKey);
+    }
+
     /** What will happen: "Create 1 key, delete 2 keys". */
     public String planned(Texts texts) {
         return text("", texts);

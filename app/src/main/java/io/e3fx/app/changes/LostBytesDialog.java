@@ -24,6 +24,7 @@ final class LostBytesDialog extends RequestDialog {
                 texts.get("changes.lost.action"),
                 texts.get("cancel"));
         this.goOn = goOn;
+        markDestructive();
         keys.stream()
                 .limit(MOST_SHOWN)
                 .forEach(key -> content().getChildren().add(Nodes.label(key.toString(), "dialog-path")));

@@ -138,6 +138,7 @@ final class DifferencesDialog extends RequestDialog {
     private void showAction() {
         State state = model.stateProperty().get();
         KeyTally selected = model.selectedProperty().get();
+        setDestructive(!isReadOnly && selected.isDestructive());
         action().setText(
                         state instanceof State.Found && !isReadOnly
                                 ? selected.planned(texts)

@@ -69,13 +69,23 @@ public abstract class RequestDialog {
 
     /** Marks the action as one that destroys data: the dialog never gives it the focus, and Enter does not run it. */
     protected final void markDestructive() {
-        isDestructive = true;
-        action.setDefaultButton(false);
-        if (action.isFocused()) {
+        setDestructive(true);
+    }
+
+    /** The same for an action whose effect depends on the dialog's input. */
+    protected final void setDestructive(boolean destroys) {
+        isDestructive = destroys;
+        action.setDefaultButton(!destroys);
+        if (destroys && action.isFocused()) {
             cancel.requestFocus();
         }
-        action.getStyleClass().remove(Styles.ACCENT);
-        action.getStyleClass().add(Styles.DANGER);
+        Nodes.style(action, Styles.ACCENT, !destroys);
+        Nodes.style(action, Styles.DANGER, destroys);
+    }
+
+    /** Moves the focus to a control, or to Cancel in place of a destructive action. */
+    protected final void focus(Node control) {
+        (isDestructive && control.equals(action) ? cancel : control).requestFocus();
     }
 
     protected final VBox content() {
@@ -95,8 +105,7 @@ public abstract class RequestDialog {
         }
         dialog.show();
         Dialogs.fit(dialog);
-        Node first = firstFocus();
-        (isDestructive && first.equals(action) ? cancel : first).requestFocus();
+        focus(firstFocus());
     }
 
     /** What has the focus when the dialog appears; Cancel takes the place of a destructive action. */

@@ -1,5 +1,7 @@
 package io.e3fx.app.operations;
 
+import io.e3fx.app.changes.KeyTally;
+import io.e3fx.app.changes.KeyTally.Effect;
 import io.e3fx.app.fx.Nodes;
 import io.e3fx.app.fx.RequestDialog;
 import io.e3fx.app.fx.Texts;
@@ -30,7 +32,7 @@ final class DeleteDialog extends RequestDialog {
         Result<OptionalLong> revision() throws InterruptedException;
 
         /** Deletes these as a task, and in directories only the keys as of the revision. */
-        void deleteAll(List<KeyNode> nodes, OptionalLong revision);
+        void deleteAll(List<KeyNode> nodes, OptionalLong revision, KeyTally counted);
     }
 
     /** What is below the directories. */
@@ -51,6 +53,7 @@ final class DeleteDialog extends RequestDialog {
     private final Label sentence = Nodes.paragraph("", "dialog-sentence");
     private final AtomicBoolean isClosed = new AtomicBoolean();
     private OptionalLong revision = OptionalLong.empty();
+    private KeyTally tally;
 
     /** Asks whether to remove the keys as they were read, and the directories with all below them. */
     DeleteDialog(Window owner, List<KeyNode> nodes, KeyAccess access, PageContext context, Actions actions) {
@@ -64,6 +67,9 @@ final class DeleteDialog extends RequestDialog {
         this.access = access;
         this.context = context;
         this.actions = actions;
+        tally = nodes.stream()
+                .map(node -> KeyTally.of(node.isDirectory() ? Effect.DELETE_TREE : Effect.DELETE, 1))
+                .reduce(KeyTally.NONE, KeyTally::and);
         markDestructive();
         nodes.stream().limit(NAMED).map(node -> node.key().toString()).forEach(this::addPath);
         if (nodes.size() > NAMED) {
@@ -86,7 +92,7 @@ final class DeleteDialog extends RequestDialog {
     protected void send() {
         if (!isOneKey()) {
             close();
-            actions.deleteAll(nodes, revision);
+            actions.deleteAll(nodes, revision, tally);
             return;
         }
         action().setDisable(true);
@@ -133,6 +139,9 @@ final class DeleteDialog extends RequestDialog {
     }
 
     private void showCount(Counted counted) {
+        if (counted instanceof Counted.Whole whole && whole.keys() > 0) {
+            tally = KeyTally.of(Effect.DELETE, whole.keys());
+        }
         sentence.setText(say(counted));
         action().setDisable(counted instanceof Counted.Not && revision.isPresent());
         fit();

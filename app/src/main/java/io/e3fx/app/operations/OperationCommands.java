@@ -149,17 +149,11 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
                     }
 
                     @Override
-                    public void deleteAll(List<KeyNode> all, OptionalLong revision) {
+                    public void deleteAll(List<KeyNode> all, OptionalLong revision, KeyTally counted) {
                         Key first = all.getFirst().key();
                         run(
                                 new TaskLabel(Activity.DELETE, all.size() == 1 ? first.toString() : first + ", \u2026"),
-                                all.stream()
-                                        .map(node -> KeyTally.of(
-                                                node.isDirectory()
-                                                        ? KeyTally.Effect.DELETE_TREE
-                                                        : KeyTally.Effect.DELETE,
-                                                1))
-                                        .reduce(KeyTally.NONE, KeyTally::and),
+                                counted,
                                 together -> new DeletionRun(together, all, revision, LIMITS),
                                 () -> cluster.keys().reveal(first.parent()));
                     }

@@ -189,6 +189,7 @@ final class TransferDialog extends RequestDialog {
         planned = Optional.empty();
         shown.getChildren().clear();
         action().setText(text("transfer.look"));
+        setDestructive(false);
         refuse("");
     }
 
@@ -256,9 +257,13 @@ final class TransferDialog extends RequestDialog {
             allTheSame.setId("transfer-lost");
             shown.getChildren().add(allTheSame);
         }
-        pane.onChoice(() -> action().setText(actionText(plan.tally(pane.onExisting()))));
+        pane.onChoice(() -> {
+            KeyTally tally = plan.tally(pane.onExisting());
+            action().setText(actionText(tally));
+            setDestructive(tally.isDestructive());
+        });
         fit();
-        action().requestFocus();
+        focus(action());
     }
 
     private String actionText(KeyTally tally) {

@@ -3,6 +3,7 @@ package io.e3fx.app.operations;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.LayoutCheck;
+import io.e3fx.app.changes.KeyTally;
 import io.e3fx.app.editor.Drafts;
 import io.e3fx.app.fx.Background;
 import io.e3fx.app.fx.FxExtension;
@@ -149,6 +150,6 @@ class DialogsTest {
         }
 
         @Override
-        public void deleteAll(List<KeyNode> nodes, OptionalLong revision) {}
+        public void deleteAll(List<KeyNode> nodes, OptionalLong revision, KeyTally counted) {}
     }
 }

@@ -50,7 +50,6 @@ class KubernetesGuardIT {
         ClusterAccess access =
                 ClusterAccess.of(Endpoint.parseList(member.url())).with(ApiVersion.V3);
         session = new Session(access, _ -> {}, _ -> {}, _ -> requestCount.incrementAndGet(), InstantSource.system());
-        session.writeRule().allow();
     }
 
     @AfterAll

@@ -128,7 +128,7 @@ class ExchangeScenariosIT {
         driver.await("all are new", () -> driver.shows("2 new."));
         driver.click("#dialog-action");
         String url = member.url() + "/v2/keys/copy/formula";
-        driver.await("the end of the import", () -> driver.showsToast(" done."));
+        driver.await("the end of the import", () -> driver.showsToast("Created 2 keys."));
         assertThat(driver.get(url)).contains("\"=1+1\"");
 
         driver.put(member.url() + "/v2/keys/copy/alone", "1");

@@ -227,7 +227,7 @@ abstract class HistoryScenarios extends V3Window {
         driver.await("all keys", () -> driver.shows("Restore " + keys + " keys"));
         driver.click("#deleted-keys");
         driver.click("#deleted-restore-all");
-        driver.await("the report", LONG, () -> driver.showsToast(keys + " of " + keys + " done"));
+        driver.await("the report", LONG, () -> driver.showsToast("Created " + keys + " keys."));
         assertThat(count("/many/")).isEqualTo(count);
         assertThat(get("/many/" + (count - 1))).isEqualTo(value + (count - 1));
     }

@@ -51,7 +51,7 @@ public final class ChangeTexts {
 
     /** What a task has done. */
     public String report(TaskReport report) {
-        int troubles = report.failures().size();
+        int troubles = report.failedCount();
         return texts.join(
                 texts.get("report.done", report.applied().done(texts)),
                 troubles == 0 ? "" : texts.get("report.left", troubles),

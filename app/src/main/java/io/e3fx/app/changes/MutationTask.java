@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -29,6 +30,7 @@ public final class MutationTask {
     private final Job.Monitor monitor;
     private final int maxInFlight;
     private final List<TaskFailure> failures = new ArrayList<>();
+    private final Map<Key, Integer> keyCounts = new ConcurrentHashMap<>();
     private KeyTally tally = KeyTally.NONE;
     private int doneCount;
     private int totalCount;
@@ -65,6 +67,7 @@ public final class MutationTask {
             Map<Key, Integer> treeKeyCounts,
             Consumer<GroupWrite> notDone,
             Consumer<List<GroupWrite>> applied) {
+        keyCounts.putAll(treeKeyCounts);
         Queue<GroupWrite> written = new ConcurrentLinkedQueue<>();
         boolean isAtomic = hasTransactions();
         count(
@@ -133,7 +136,10 @@ public final class MutationTask {
         TaskReport.End end = isStopped
                 ? TaskReport.End.STOPPED
                 : monitor.isCancelled() && doneCount < totalCount ? TaskReport.End.CANCELLED : TaskReport.End.COMPLETE;
-        return new TaskReport(doneCount, totalCount, tally, failures, end);
+        int failedCount = failures.stream()
+                .mapToInt(failure -> Math.max(1, keyCounts.getOrDefault(failure.key(), 1)))
+                .sum();
+        return new TaskReport(doneCount, totalCount, tally, failures, failedCount, end);
     }
 
     /**

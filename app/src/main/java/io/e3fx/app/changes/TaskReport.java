@@ -9,9 +9,11 @@ import java.util.List;
  * @param totalCount how many there were to do
  * @param applied what the steps that were done have changed
  * @param failures what was not done although it was its turn
+ * @param failedCount how many keys that is; a directory that was to be deleted counts with its keys
  * @param end how it ended
  */
-public record TaskReport(int doneCount, int totalCount, KeyTally applied, List<TaskFailure> failures, End end) {
+public record TaskReport(
+        int doneCount, int totalCount, KeyTally applied, List<TaskFailure> failures, int failedCount, End end) {
 
     /** How a task can end. */
     public enum End {
@@ -25,6 +27,11 @@ public record TaskReport(int doneCount, int totalCount, KeyTally applied, List<T
 
     public TaskReport {
         failures = List.copyOf(failures);
+    }
+
+    /** A report in which each failure is about one key. */
+    public TaskReport(int doneCount, int totalCount, KeyTally applied, List<TaskFailure> failures, End end) {
+        this(doneCount, totalCount, applied, failures, failures.size(), end);
     }
 
     /** Whether all was done. */

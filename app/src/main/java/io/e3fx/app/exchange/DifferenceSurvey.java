@@ -110,7 +110,7 @@ public final class DifferenceSurvey {
                         route,
                         subtree,
                         key -> route.mayComeFrom(key, subtree.unreadable())
-                                || (there.revisions().isEmpty() && isHiddenBelow(route.target(), key)),
+                                || (subtree.omitsHiddenKeys() && isHiddenBelow(route.target(), key)),
                         Losses.NONE,
                         scope,
                         isCancelled);

@@ -2,6 +2,7 @@ package io.e3fx.app.fx;
 
 import io.e3fx.icons.Icon;
 import io.e3fx.icons.IconView;
+import javafx.application.Platform;
 import javafx.geometry.Pos;
 import javafx.geometry.Rectangle2D;
 import javafx.scene.Scene;
@@ -36,6 +37,8 @@ public final class Dialogs {
         dialog.initOwner(owner);
         dialog.initModality(Modality.WINDOW_MODAL);
         dialog.setResizable(true);
+        // The window manager reports the title bar only after the dialog is shown.
+        dialog.getDialogPane().getScene().yProperty().addListener((_, _, _) -> Platform.runLater(() -> fit(dialog)));
         dialog.getDialogPane().addEventFilter(KeyEvent.KEY_PRESSED, press -> {
             if (press.getCode() == KeyCode.ESCAPE && swallowsEscape(press.getTarget())) {
                 press.consume();

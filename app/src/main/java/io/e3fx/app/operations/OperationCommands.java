@@ -402,6 +402,7 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
                 question.activity(),
                 question.sources().getFirst()
                         + (question.isOne() ? " \u2192 " : ", \u2026 \u2192 ")
+                        + question.elsewhere().map(title -> title + " ").orElse("")
                         + (question.isOne() ? target : target.parent()));
         run(
                 label,

@@ -64,11 +64,8 @@ final class PlanPane extends VBox {
                             String.join(", ", plan.leftOut().subList(0, named)))));
         }
         if (plan.directoryCount() > 0 && !isFiles) {
-            getChildren()
-                    .add(sentence(texts.get(
-                            plan.kind() == io.e3fx.app.operations.Transfer.Kind.MOVE
-                                    ? "plan.hidden.move"
-                                    : "plan.hidden.copy")));
+            String omitted = plan.unreadable().hasHiddenKeys() ? "plan.hidden." : "plan.later.";
+            getChildren().add(sentence(texts.get(omitted + (plan.kind() == Transfer.Kind.MOVE ? "move" : "copy"))));
         }
     }
 

@@ -34,9 +34,13 @@ public record TransferPlan(
         List<String> leftOut,
         Set<Long> liveLeases,
         Unreadable unreadable) {
-    /** The ranges that the users of the two sides may not read. Nothing is planned from them. */
-    public record Unreadable(List<KeyRange> source, List<KeyRange> target) {
-        static final Unreadable NONE = new Unreadable(List.of(), List.of());
+    /**
+     * The ranges that the users of the two sides may not read. Nothing is planned from them.
+     *
+     * @param hasHiddenKeys whether the source may also have hidden v2 keys
+     */
+    public record Unreadable(List<KeyRange> source, List<KeyRange> target, boolean hasHiddenKeys) {
+        static final Unreadable NONE = new Unreadable(List.of(), List.of(), false);
     }
 
     /** What is at a place where something shall be made. */
@@ -91,7 +95,13 @@ public record TransferPlan(
 
     /** The same plan with other ranges that it could not see at the destination. */
     public TransferPlan withUnreadableTargets(List<KeyRange> ranges) {
-        return new TransferPlan(kind, items, readAt, leftOut, liveLeases, new Unreadable(unreadable.source(), ranges));
+        return new TransferPlan(
+                kind,
+                items,
+                readAt,
+                leftOut,
+                liveLeases,
+                new Unreadable(unreadable.source(), ranges, unreadable.hasHiddenKeys()));
     }
 
     /**
@@ -117,7 +127,8 @@ public record TransferPlan(
         }
         Unreadable unreadable = new Unreadable(
                 sources.stream().flatMap(source -> source.unreadable().stream()).toList(),
-                destination instanceof Destination.V3 v3 ? v3.unreadable() : List.of());
+                destination instanceof Destination.V3 v3 ? v3.unreadable() : List.of(),
+                sources.stream().anyMatch(Subtree::omitsHiddenKeys));
         return new TransferPlan(transfer.kind(), items, readAt, List.of(), Set.of(), unreadable);
     }
 

@@ -22,7 +22,9 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -58,18 +60,24 @@ public final class TransferRun implements Job {
         }
         List<Item> items = new ArrayList<>();
         Set<Key> keptDirectories = new HashSet<>();
+        Map<Item, TaskFailure> skipped = new LinkedHashMap<>();
         Instant now = clock.instant();
         for (Item item : plan.items()) {
             Optional<TaskFailure> obstacle = obstacle(item, now);
             if (obstacle.isPresent()) {
                 keptDirectories.addAll(item.source().key().ancestors());
-                if (!task.hasTransactions() || !item.source().isDirectory()) {
-                    task.skip(obstacle.get());
-                }
+                skipped.put(item, obstacle.get());
             } else if (item.place() != Place.SAME) {
                 items.add(item);
             }
         }
+        // A directory is not reported in addition to its keys.
+        skipped.forEach((item, failure) -> {
+            if (!item.source().isDirectory()
+                    || !keptDirectories.contains(item.source().key())) {
+                task.skip(failure);
+            }
+        });
         // A target that is itself moved away is written after that, and only if it is free by then.
         Set<Bytes> vacated = isMove && task.hasTransactions() ? sourceKeys() : Set.of();
         items.sort(Comparator.<Item>comparingInt(

@@ -233,7 +233,8 @@ public final class TransferSurvey {
                         .filter(node -> !(node.isDirectoryMarker() && node.key().isOwn()))
                         .map(node -> node.isDirectoryMarker() ? KeyNode.directory(node.key()) : node)
                         .toList(),
-                source.unreadable());
+                source.unreadable(),
+                source.omitsHiddenKeys());
     }
 
     /** Asks for one lease at a time. */

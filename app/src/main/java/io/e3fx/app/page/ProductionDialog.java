@@ -30,8 +30,7 @@ final class ProductionDialog extends RequestDialog {
         word.setId("production-word");
         word.setOnAction(_ -> send());
         Label sentence = Nodes.paragraph(texts.get("production.sentence", address), "dialog-sentence");
-        Label path = Nodes.label(what, "dialog-path");
-        path.setWrapText(true);
+        Label path = Nodes.paragraph(what, "dialog-path");
         content()
                 .getChildren()
                 .addAll(path, sentence, field(texts.get("production.word", texts.get("production.typed")), word));

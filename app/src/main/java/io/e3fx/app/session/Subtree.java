@@ -10,8 +10,9 @@ import java.util.List;
  *
  * @param nodes directories before what is in them, all without their children; first the one that was asked for
  * @param unreadable the parts of it that the user may not read; keys may exist there
+ * @param omitsHiddenKeys whether it was listed by the v2 API
  */
-public record Subtree(List<KeyNode> nodes, List<KeyRange> unreadable) {
+public record Subtree(List<KeyNode> nodes, List<KeyRange> unreadable, boolean omitsHiddenKeys) {
     public Subtree {
         nodes = List.copyOf(nodes);
         unreadable = List.copyOf(unreadable);
@@ -19,7 +20,7 @@ public record Subtree(List<KeyNode> nodes, List<KeyRange> unreadable) {
 
     /** A subtree that was read whole. */
     public Subtree(List<KeyNode> nodes) {
-        this(nodes, List.of());
+        this(nodes, List.of(), false);
     }
 
     /** How many keys. */

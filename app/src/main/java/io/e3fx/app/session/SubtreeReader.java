@@ -98,7 +98,7 @@ public final class SubtreeReader {
             nodes.addFirst(KeyNode.directory(path));
         }
         progress.accept(nodes.size());
-        return new Result.Read(new Subtree(nodes, inside.unreadable));
+        return new Result.Read(new Subtree(nodes, inside.unreadable, false));
     }
 
     private Result readDirectories(Key path, BooleanSupplier isCancelled, IntConsumer progress) {
@@ -149,7 +149,7 @@ public final class SubtreeReader {
             }
             progress.accept(nodes.size());
         }
-        return new Result.Read(new Subtree(nodes));
+        return new Result.Read(new Subtree(nodes, List.of(), true));
     }
 
     /** Ends the reading of a directory in its midst. */

@@ -263,6 +263,20 @@ abstract class V3WritesIT {
     }
 
     @Test
+    void countsTheKeysOfADirectoryThatIsLeftAsAWhole() throws Exception {
+        List.of("/d/1", "/d/2", "/d/3").forEach(key -> curl.put(key, "v"));
+        OptionalLong previewed = OptionalLong.of(revision());
+        curl.put("/d/3", "theirs");
+        OperationLimits tooSmall = new OperationLimits(new SubtreeReader.Bounds(2, 100), 1, 5, 100);
+
+        TaskReport report =
+                new DeletionRun(task(Activity.DELETE), List.of(read("/d")), previewed, tooSmall).run(MONITOR);
+
+        assertThat(report.applied()).isEqualTo(KeyTally.NONE);
+        assertThat(report.failedCount()).isEqualTo(3);
+    }
+
+    @Test
     void aRestoredKeyReturnsToItsLeaseIfThatStillExists() throws Exception {
         long alive = putLeased("/restored/alive");
         other.leases().revoke(putLeased("/restored/revoked"));

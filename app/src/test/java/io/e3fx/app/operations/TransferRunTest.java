@@ -94,7 +94,9 @@ class TransferRunTest {
                 .extracting(item -> item.target() + " " + item.place())
                 .containsExactlyInAnyOrder("/b MERGED", "/b/k TAKEN", "/b/d BLOCKED", "/b/d/x BLOCKED");
         assertThat(run(plan, OnExisting.SKIP, _ -> false).failures())
-                .contains(new TaskFailure.Blocked(Key.of("/b/d/x"), TaskFailure.Blocked.Reason.KEY, Key.of("/b/d")));
+                .containsExactlyInAnyOrder(
+                        new TaskFailure.Exists(Key.of("/b/k")),
+                        new TaskFailure.Blocked(Key.of("/b/d/x"), TaskFailure.Blocked.Reason.KEY, Key.of("/b/d")));
         assertThat(plan.keyCount()).isEqualTo(2);
         assertThat(plan.valueBytes()).isEqualTo(2);
     }

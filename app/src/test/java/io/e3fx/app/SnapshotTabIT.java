@@ -81,7 +81,7 @@ class SnapshotTabIT extends V3Window {
         assertThat(etcdctl("get", "/other", "--print-value-only")).isEqualTo("new\n");
 
         driver.choose(ChangesTool.UNDO);
-        driver.await("the undo", () -> driver.showsToast("Undone: /app"));
+        driver.await("the undo", () -> driver.showsToast("Undone: Restore /app"));
         assertThat(etcdctl("get", "/app/", "--prefix")).isEmpty();
         assertThat(backup).hasBinaryContent(saved);
     }

@@ -47,14 +47,15 @@ public final class UndoCommands implements ChangesViewModel.Talk {
             page.safeguard()
                     .sure(
                             texts.confirmation(
-                                    new TaskLabel(activity, entry.label().subject()), UndoRun.tally(entry, direction)),
+                                    new TaskLabel(activity, texts.task(entry.label())),
+                                    UndoRun.tally(entry, direction)),
                             goOn);
         }
     }
 
     @Override
     public void tell(Direction direction, JournalEntry entry, TaskReport report) {
-        String what = entry.label().subject();
+        String what = entry.single().isPresent() ? entry.label().subject() : texts.task(entry.label());
         if (report.isAllDone()) {
             String done = page.text(direction == Direction.UNDO ? "changes.undone" : "changes.redone", what);
             page.host().toast(entry.single().isPresent() ? done : page.text("tasks.told", done, texts.report(report)));

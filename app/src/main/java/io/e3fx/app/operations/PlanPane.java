@@ -18,6 +18,8 @@ import javafx.scene.layout.VBox;
 /** What a plan will do, and what to do where a name is taken. */
 final class PlanPane extends VBox {
 
+    private static final double ROW_HEIGHT = 28;
+
     private final TransferPlan plan;
     private final Texts texts;
     private final ToggleGroup choices = new ToggleGroup();
@@ -32,7 +34,8 @@ final class PlanPane extends VBox {
         ListView<Item> items = new ListView<>(FXCollections.observableList(plan.items()));
         items.setId("plan-items");
         items.setAccessibleText(texts.get("plan.accessible"));
-        items.setPrefHeight(Math.clamp(plan.items().size() * 28L + 6, 62, 190));
+        items.setFixedCellSize(ROW_HEIGHT);
+        items.setPrefHeight(Math.clamp(plan.items().size() * ROW_HEIGHT + 6, 62, 190));
         items.setCellFactory(_ -> new ItemCell());
         getChildren().add(items);
         int taken = plan.count(Place.TAKEN);

@@ -28,6 +28,7 @@ import io.e3fx.app.session.WriteResult;
 import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
+import io.e3fx.launcher.client.Listing;
 import io.e3fx.launcher.client.Ttl;
 import io.e3fx.launcher.client.Write;
 import java.io.IOException;
@@ -123,6 +124,8 @@ final class ModelRun {
         cluster.permit(user, root + "/c/", root + "0");
         leases.addAll(List.of(cluster.grant(LEASE_SECONDS), cluster.grant(LEASE_SECONDS)));
         Map.of(
+                        "/a/z",
+                        "after the unreadable range",
                         "/a/2",
                         "same",
                         "/b/2",
@@ -153,6 +156,22 @@ final class ModelRun {
 
     /** Cases that random operations reach only with some seeds. */
     private void runAwkwardCases(Backup backup) throws IOException {
+        List<String> listed = new ArrayList<>();
+        restricted.session().keys().list(Key.of(root), new Listing() {
+            @Override
+            public void begin() {
+                listed.clear();
+            }
+
+            @Override
+            public void child(KeyNode child) {
+                listed.add(child.key().label());
+            }
+
+            @Override
+            public void received(long bytes) {}
+        });
+        assertThat(listed).as("directories that span several permitted ranges").containsExactly("a", "b", "c");
         runUndisturbed(
                 plans(admin).compare(restricted, root + "/a", root + "/b").orElseThrow());
         cluster.put(root + "/c/1", "overwritten", leases.getFirst());

@@ -49,6 +49,7 @@ final class DirectoryRead {
     /** Keys whose values are yet to be read. */
     private final List<ByteString> heldBack = new ArrayList<>();
 
+    private ByteString lastDirectory = ByteString.EMPTY;
     private boolean hasValuesInPages;
     private long bytes;
     private int count;
@@ -113,11 +114,15 @@ final class DirectoryRead {
                 window = range.around(from, next);
             }
         }
-        found(ByteString.EMPTY);
     }
 
-    /** Reads the values of the keys that were held back, and passes them on. */
+    /** Passes on the remaining keys, after the last range. */
     void end() throws EtcdException, InterruptedException {
+        found(ByteString.EMPTY);
+        readHeldBack();
+    }
+
+    private void readHeldBack() throws EtcdException, InterruptedException {
         List<RangeRequest.Builder> requests = heldBack.stream()
                 .map(key -> RangeRequest.newBuilder().setKey(key))
                 .toList();
@@ -160,6 +165,11 @@ final class DirectoryRead {
     }
 
     private void directory(ByteString name) {
+        // A user's permissions may split a subdirectory into several ranges.
+        if (name.equals(lastDirectory)) {
+            return;
+        }
+        lastDirectory = name;
         if (!undecided.isEmpty() && undecided.peek().getKey().equals(name)) {
             undecided.pop();
         }
@@ -178,7 +188,7 @@ final class DirectoryRead {
         } else {
             heldBack.add(pair.getKey());
             if (heldBack.size() >= FIRST_PAGE) {
-                end();
+                readHeldBack();
             }
         }
     }

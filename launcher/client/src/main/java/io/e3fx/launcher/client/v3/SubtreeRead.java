@@ -64,6 +64,7 @@ final class SubtreeRead {
         for (ByteRange range : readable(ByteRange.below(prefix))) {
             read(range, prefix.size());
         }
+        settle(ByteString.EMPTY);
         return !isEmpty;
     }
 
@@ -123,7 +124,6 @@ final class SubtreeRead {
                 window = range;
             }
         }
-        settle(ByteString.EMPTY);
     }
 
     private void take(KeyValue pair, int depth) throws EtcdException, InterruptedException {

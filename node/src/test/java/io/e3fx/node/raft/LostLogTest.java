@@ -166,6 +166,19 @@ class LostLogTest {
         assertStartsWith("/first");
     }
 
+    @Test
+    void forceNewClusterStartsEmptyIfThereIsNoSnapshot() throws Exception {
+        cluster.stop(id);
+        Files.write(openFile(), new byte[0]);
+        assertRejected("--force-new-cluster");
+
+        cluster.forced.add(id);
+        cluster.start(id);
+
+        assertThat(cluster.set(id, "/after", "1").applied().state().v2().store().get(KeyPath.of("/first")))
+                .isNotInstanceOf(Lookup.Found.class);
+    }
+
     private void takeSnapshot() throws Exception {
         cluster.member(id).administration().takeSnapshot().get();
     }

@@ -158,6 +158,9 @@ public record LogFiles(Path folder, List<LogFile> all) {
         }
         T result = initial;
         for (LogFile file : all) {
+            if (RaftLogTail.isBlank(file.path())) {
+                continue;
+            }
             List<LogEntryProto> entries = new ArrayList<>();
             LogSegment.readSegmentFile(
                     file.path().toFile(),

@@ -68,6 +68,7 @@ final class MaintenanceDialog extends RequestDialog {
                                     context.texts().get("maintenance.RECLAIM.step." + step, Texts.number(revision))));
                 }
                 markDestructive();
+                action().setDisable(!model.hasAllVoters());
             }
             case COMPACT -> {
                 String newest = Long.toString(model.newestIndex());

@@ -179,6 +179,11 @@ public final class MaintenanceViewModel implements AutoCloseable {
         };
     }
 
+    /** Whether all voters are available, as reclaiming space requires. */
+    boolean hasAllVoters() {
+        return members().missingVoters().isEmpty();
+    }
+
     private String skipped(List<MemberView> skipped) {
         return skipped.isEmpty() ? "" : texts.get("maintenance.skipped", withReasons(skipped));
     }

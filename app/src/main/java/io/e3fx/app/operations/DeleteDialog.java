@@ -13,6 +13,7 @@ import io.e3fx.app.session.WriteResult;
 import io.e3fx.icons.Icon;
 import io.e3fx.launcher.client.Condition;
 import io.e3fx.launcher.client.KeyNode;
+import io.e3fx.launcher.client.KeyRange;
 import io.e3fx.launcher.client.Write;
 import java.util.List;
 import java.util.OptionalLong;
@@ -168,6 +169,9 @@ final class DeleteDialog extends RequestDialog {
                 }
                 case DirectoryCount.AtLeast(int entries) -> {
                     return new Counted.Many(keys + directories + entries);
+                }
+                case DirectoryCount.PartlyUnreadable(KeyRange first) -> {
+                    return new Counted.Not(context.texts().get("delete.unreadable", node.key(), first));
                 }
                 case DirectoryCount.Missing _ -> {
                     return new Counted.Not(context.texts().get("problem.100", node.key()));

@@ -9,6 +9,7 @@ import io.e3fx.app.session.Subtree;
 import io.e3fx.app.session.SubtreeReader;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
+import io.e3fx.launcher.client.KeyRange;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,6 +27,9 @@ sealed interface DirectoryCount {
     /** It has this many keys and subdirectories, and may have more. */
     record AtLeast(int entries) implements DirectoryCount {}
 
+    /** etcd rejects a range as a whole if the user may not read a part of it. */
+    record PartlyUnreadable(KeyRange first) implements DirectoryCount {}
+
     record Missing() implements DirectoryCount {}
 
     record Failed(Problem problem) implements DirectoryCount {}
@@ -36,6 +40,9 @@ sealed interface DirectoryCount {
         Optional<Revisions> revisions = keys.revisions();
         SubtreeReader reader = new SubtreeReader(keys, revisions.isPresent() ? undoable : LISTED);
         return switch (reader.read(directory, isCancelled, _ -> {})) {
+            case SubtreeReader.Result.Read(Subtree subtree)
+            when unreadableBelow(directory, subtree).isPresent() ->
+                new PartlyUnreadable(unreadableBelow(directory, subtree).orElseThrow());
             case SubtreeReader.Result.Read(Subtree subtree) ->
                 new Exact(
                         (int) subtree.nodes().stream()
@@ -66,6 +73,13 @@ sealed interface DirectoryCount {
             }
         }
         return counts;
+    }
+
+    /** A permission on a prefix omits the key with the directory's name, and so does the delete. */
+    private static Optional<KeyRange> unreadableBelow(Key directory, Subtree subtree) {
+        return subtree.unreadable().stream()
+                .filter(range -> !range.contains(directory))
+                .findFirst();
     }
 
     private static DirectoryCount withoutReading(Revisions revisions, Key directory) {

@@ -12,6 +12,7 @@ import io.e3fx.icons.Icon;
 import io.e3fx.launcher.client.Key;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
@@ -59,10 +60,6 @@ final class TransferDialog extends RequestDialog {
                     place,
                     isComplete,
                     Optional.empty());
-        }
-
-        boolean isMove() {
-            return activity == Activity.MOVE;
         }
 
         /** Whether the place is the new path itself. */
@@ -267,12 +264,10 @@ final class TransferDialog extends RequestDialog {
     }
 
     private String actionText(KeyTally tally) {
-        if (tally.count(Effect.DIRECTORY) > 0) {
-            return tally.planned(context.texts());
-        }
-        return question.isMove()
-                ? context.texts().get("transfer.move.action", tally.count(Effect.MOVE))
-                : context.texts().get("transfer.copy.action", tally.count(Effect.CREATE) + tally.count(Effect.UPDATE));
+        boolean onlyCreates = tally.counts().keySet().equals(Set.of(Effect.CREATE));
+        return onlyCreates
+                ? context.texts().get("transfer.copy.action", tally.count(Effect.CREATE))
+                : tally.planned(context.texts());
     }
 
     private String text(String name) {

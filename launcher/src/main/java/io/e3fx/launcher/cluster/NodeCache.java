@@ -207,13 +207,13 @@ public final class NodeCache {
         }
     }
 
-    private void awaitReady(MemberLayout member) throws ClusterException, InterruptedException {
+    private void awaitReady(MemberLayout member) throws ClusterException, IOException, InterruptedException {
         long end = System.nanoTime() + READY_DEADLINE.toNanos();
         try (V2Client client = new V2Client(List.of(member.endpoint()))) {
             while (!isHealthy(client)) {
                 if (System.nanoTime() > end || !processes.stream().allMatch(Process::isAlive)) {
                     throw new ClusterException("cannot create the AOT cache for members: " + member.name()
-                            + " did not become ready, see " + member.logFile());
+                            + " did not become ready: " + String.join(" | ", new LogTail(member).last(3)));
                 }
                 TimeUnit.MILLISECONDS.sleep(PAUSE.toMillis());
             }

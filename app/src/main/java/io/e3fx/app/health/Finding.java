@@ -60,6 +60,9 @@ sealed interface Finding {
         }
     }
 
+    /** These members have stopped responding at their known addresses. Their peers keep a connection even to a frozen process. */
+    record Unresponsive(List<String> members) implements Finding {}
+
     /** These members are reached only at the entered addresses, and not at the URLs that they advertise. */
     record EnteredOnly(List<String> members, List<String> entered, List<String> advertised) implements Finding {
         @Override

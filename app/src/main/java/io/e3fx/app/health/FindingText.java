@@ -39,6 +39,7 @@ record FindingText(String cause, Finding.Severity severity, String title, String
                         list(members),
                         list(advertised),
                         texts.get(areRunning ? "health.unreachable.running" : "health.unreachable.unknown"));
+            case Finding.Unresponsive(var members) -> words.of("unresponsive", list(members));
             case Finding.EnteredOnly(var members, var entered, var advertised) ->
                 words.of("enteredOnly", list(members), list(entered), list(advertised));
             case Finding.Unstarted(var members) -> words.of("unstarted", list(members));

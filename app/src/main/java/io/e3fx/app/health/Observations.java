@@ -117,6 +117,7 @@ record Observations(
     private Stream<Finding> members() {
         return Stream.of(
                         about(names(member -> member.standing() == Standing.DOWN), Finding.Down::new),
+                        about(names(Observations::isUnresponsive), Finding.Unresponsive::new),
                         Stream.of(MemberRoute.Kind.values()).flatMap(this::unreachable),
                         enteredOnly(),
                         about(names(member -> member.standing() == Standing.ISOLATED), Finding.Isolated::new),
@@ -124,11 +125,18 @@ record Observations(
                 .flatMap(Function.identity());
     }
 
+    private static boolean isUnresponsive(MemberView member) {
+        return member.standing() == Standing.UNREACHABLE
+                && member.clientUrl().isPresent()
+                && member.route().kind() == MemberRoute.Kind.ADVERTISED;
+    }
+
     private Stream<Finding> unreachable(MemberRoute.Kind route) {
-        Predicate<MemberView> applies = member ->
-                member.standing() == Standing.UNREACHABLE && member.route().kind() == route;
-        boolean areRunning = names(
-                        applies.and(member -> !member.route().report().isRunning()))
+        Predicate<MemberView> applies = member -> member.standing() == Standing.UNREACHABLE
+                && !isUnresponsive(member)
+                && member.route().kind() == route;
+        boolean areRunning = names(applies.and(member -> member.clientUrl().isPresent()
+                        || !member.route().report().isRunning()))
                 .isEmpty();
         return about(
                 names(applies), members -> new Finding.Unreachable(members, route, advertised(applies), areRunning));

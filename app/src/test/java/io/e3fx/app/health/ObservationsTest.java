@@ -157,12 +157,34 @@ class ObservationsTest {
                         List.of("b"), List.of("https://b:2379"), List.of("http://localhost:2379")));
     }
 
+    @Test
+    void warnsOfAMemberThatStopsRespondingWhileItsPeersStayConnected() {
+        MemberView leader = member("a", LEADER, 10);
+        Optional<URI> known = Optional.of(URI.create("http://localhost:2379"));
+
+        assertThat(poll(
+                        leader,
+                        routed(Standing.UNREACHABLE, MemberRoute.Kind.ADVERTISED, MemberRoute.Report.CONNECTED, known)))
+                .containsExactly(new Finding.Unresponsive(List.of("b")));
+        assertThat(poll(
+                        leader,
+                        routed(Standing.UNREACHABLE, MemberRoute.Kind.ENTERED, MemberRoute.Report.CONNECTED, known)))
+                .extracting(Finding::severity)
+                .containsExactly(Finding.Severity.WARNING);
+    }
+
     private MemberView routed(Standing standing, MemberRoute.Kind route, MemberRoute.Report report) {
+        return routed(
+                standing, route, report, member("b", standing, 10).clientUrl().filter(_ -> standing.isUp()));
+    }
+
+    private MemberView routed(
+            Standing standing, MemberRoute.Kind route, MemberRoute.Report report, Optional<URI> address) {
         MemberView b = member("b", standing, 10);
         return new MemberView(
                 b.id(),
                 b.name(),
-                b.clientUrl(),
+                address,
                 standing,
                 b.raftTerm(),
                 b.raftIndex(),

@@ -3,16 +3,14 @@ package io.e3fx.app.operations;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.OneMember;
+import io.e3fx.app.V3Curl;
 import io.e3fx.app.session.AddressMap;
 import io.e3fx.app.session.ClusterAccess;
 import io.e3fx.app.session.Session;
 import io.e3fx.launcher.client.ApiVersion;
-import io.e3fx.launcher.client.ClientOptions;
 import io.e3fx.launcher.client.Credentials;
 import io.e3fx.launcher.client.Endpoint;
 import io.e3fx.launcher.client.Key;
-import io.e3fx.launcher.client.http.RawRequest;
-import io.e3fx.launcher.client.v3.V3Client;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
@@ -34,17 +32,14 @@ class DirectoryCountIT {
 
     @Test
     void doesNotCountADirectoryThatIsPartlyUnreadable(@TempDir Path folder) throws Exception {
-        try (OneMember member = OneMember.ofOursWith(folder, "--bcrypt-cost=4").awaitServing();
-                V3Client admin = new V3Client(Endpoint.parseList(member.url()), ClientOptions.defaults())) {
+        try (OneMember member = OneMember.ofOursWith(folder, "--bcrypt-cost=4").awaitServing()) {
+            V3Curl curl = new V3Curl(member.url(), List.of());
             for (String line : SETUP) {
                 String[] words = line.replace('\'', '"').split(" ", 2);
-                RawRequest request = RawRequest.parse("POST", "/v3/" + words[0], Optional.of(words[1]));
-                assertThat(admin.send(request).orElseThrow().isSuccess())
-                        .as(line)
-                        .isTrue();
+                assertThat(curl.ask(words[0], words[1])).as(line).contains("header");
             }
             ClusterAccess access = new ClusterAccess(
-                            admin.endpoints(),
+                            Endpoint.parseList(member.url()),
                             Optional.of(new Credentials("u", "p")),
                             Optional.empty(),
                             AddressMap.NONE)

@@ -18,6 +18,8 @@ public record KeyTally(Map<Effect, Integer> counts) {
     /** What is counted, in the order in which it is named. */
     public enum Effect {
         MOVE,
+        /** A moved key replaces another one. */
+        REPLACE,
         CREATE,
         UPDATE,
         DELETE,
@@ -65,7 +67,7 @@ public record KeyTally(Map<Effect, Integer> counts) {
     /** One put and one delete that are applied together move a key, and may replace another one. */
     KeyTally asGroup() {
         boolean isMove = count(Effect.DELETE) == 1 && count(Effect.CREATE) + count(Effect.UPDATE) == 1;
-        return isMove ? of(Effect.MOVE, 1).and(of(Effect.UPDATE, count(Effect.UPDATE))) : this;
+        return isMove ? of(Effect.MOVE, 1).and(of(Effect.REPLACE, count(Effect.UPDATE))) : this;
     }
 
     /** The sum of both. */

@@ -29,8 +29,7 @@ final class PlanPane extends VBox {
         this.texts = texts;
         getStyleClass().add("plan");
         getChildren()
-                .add(sentence(texts.get(
-                        "plan.summary", plan.keyCount(), plan.directoryCount(), Texts.number(plan.valueBytes()))));
+                .add(sentence(texts.get("plan.summary", plan.keyCount(), plan.directoryCount(), plan.valueBytes())));
         ListView<Item> items = new ListView<>(FXCollections.observableList(plan.items()));
         items.setId("plan-items");
         items.setAccessibleText(texts.get("plan.accessible"));
@@ -54,7 +53,9 @@ final class PlanPane extends VBox {
         if (!warnings.isEmpty()) {
             getChildren().add(sentence(warnings));
         }
-        int blocked = plan.count(Place.BLOCKED);
+        long blocked = plan.items().stream()
+                .filter(item -> item.place() == Place.BLOCKED && !item.source().isDirectory())
+                .count();
         if (blocked > 0) {
             getChildren().add(sentence(texts.get("plan.blocked", blocked)));
         }

@@ -20,8 +20,10 @@ public final class PlanWarnings {
     }
 
     private static String ranges(String name, List<KeyRange> ranges, Texts texts) {
-        String named =
-                ranges.stream().limit(MAX_NAMED_RANGES).map(KeyRange::toString).collect(Collectors.joining(", "));
+        String named = ranges.stream()
+                .limit(MAX_NAMED_RANGES)
+                .map(range -> range.isSingleKey() ? texts.get("plan.unreadable.key", range) : range.toString())
+                .collect(Collectors.joining(", "));
         return ranges.isEmpty()
                 ? ""
                 : texts.get(name, ranges.size(), ranges.size() > MAX_NAMED_RANGES ? named + ", \u2026" : named);

@@ -211,11 +211,9 @@ public record TransferPlan(
         int created = (int) items.stream()
                 .filter(item -> item.place() == Place.FREE && !item.source().isDirectory())
                 .count();
-        KeyTally keys = KeyTally.of(Effect.UPDATE, updated)
-                .and(
-                        kind == Transfer.Kind.MOVE
-                                ? KeyTally.of(Effect.MOVE, created + updated)
-                                : KeyTally.of(Effect.CREATE, created));
+        KeyTally keys = kind == Transfer.Kind.MOVE
+                ? KeyTally.of(Effect.MOVE, created + updated).and(KeyTally.of(Effect.REPLACE, updated))
+                : KeyTally.of(Effect.CREATE, created).and(KeyTally.of(Effect.UPDATE, updated));
         return keyCount() > 0 ? keys : KeyTally.of(Effect.DIRECTORY, count(Place.FREE));
     }
 

@@ -78,6 +78,15 @@ public final class TransferRun implements Job {
                 task.skip(failure);
             }
         });
+        // Nor is it created if all that it would contain is skipped.
+        Set<Key> needed = items.stream()
+                .map(item -> item.source().key())
+                .filter(key -> !keptDirectories.contains(key))
+                .flatMap(key -> key.ancestors().stream())
+                .collect(Collectors.toSet());
+        items.removeIf(item -> item.source().isDirectory()
+                && keptDirectories.contains(item.source().key())
+                && !needed.contains(item.source().key()));
         // A target that is itself moved away is written after that, and only if it is free by then.
         Set<Bytes> vacated = isMove && task.hasTransactions() ? sourceKeys() : Set.of();
         items.sort(Comparator.<Item>comparingInt(

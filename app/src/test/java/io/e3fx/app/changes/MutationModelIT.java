@@ -82,9 +82,7 @@ abstract class MutationModelIT {
                 .survey(Transfer.to(Transfer.Kind.TAKE_OVER, Key.of("/odd"), Key.of("/copy")), () -> false, _ -> {});
         TransferPlan plan = ((TransferSurvey.Result.Planned) survey).plan();
         new TransferRun(v2, plan, OnExisting.OVERWRITE, limits, InstantSource.system()).run(new ModelRun.Unwatched());
-        assertThat(v2.takeWrites())
-                .extracting(write -> write.key().text())
-                .containsExactly("/copy", "/copy/x", "/copy/d");
+        assertThat(v2.takeWrites()).extracting(write -> write.key().text()).containsExactly("/copy", "/copy/d");
     }
 
     private static void importRejectsUndoubledQuotes(Session session, Path folder) throws IOException {

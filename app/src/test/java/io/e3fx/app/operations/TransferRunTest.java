@@ -133,6 +133,18 @@ class TransferRunTest {
     }
 
     @Test
+    void namesTheKeysThatAMoveOverwrites() {
+        keys.put("/a/k", "1");
+        keys.put("/a/l", "2");
+        keys.put("/b/k", "old");
+        TransferPlan plan = plan(Transfer.to(Kind.MOVE, Key.of("/a"), Key.of("/b")));
+        assertThat(plan.tally(OnExisting.OVERWRITE).planned(Texts.load()))
+                .isEqualTo("Move 2 keys, overwriting 1 existing key");
+        assertThat(run(plan, OnExisting.OVERWRITE, _ -> false).applied().done(Texts.load()))
+                .isEqualTo("Moved 2 keys, overwriting 1 existing key");
+    }
+
+    @Test
     void whatCameOrChangedAfterThePlanIsNeverOverwritten() {
         keys.put("/a/k", "1");
         keys.put("/a/l", "2");

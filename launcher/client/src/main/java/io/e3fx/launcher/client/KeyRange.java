@@ -11,10 +11,15 @@ public record KeyRange(Bytes from, Bytes end) {
         return key.bytes().compareTo(from) >= 0 && (end.isEmpty() || key.bytes().compareTo(end) < 0);
     }
 
+    /** Whether it has only the key {@link #from}. */
+    public boolean isSingleKey() {
+        return end.equals(from.concat(Bytes.of(new byte[1])));
+    }
+
     /** A single key, or the bounds as {@code etcdctl role get} prints them. */
     @Override
     public String toString() {
-        if (end.equals(from.concat(Bytes.of(new byte[1])))) {
+        if (isSingleKey()) {
             return from.toString();
         }
         return "[" + (from.isEmpty() ? from.quoted() : from) + ", " + (end.isEmpty() ? "\u2026" : end) + ")";

@@ -149,7 +149,7 @@ public final class SubtreeReader {
             }
             progress.accept(nodes.size());
         }
-        return new Result.Read(new Subtree(nodes, List.of(), true));
+        return new Result.Read(new Subtree(nodes, List.of(), nodes.getFirst().isDirectory()));
     }
 
     /** Ends the reading of a directory in its midst. */

@@ -48,7 +48,7 @@ public record Transfer(Kind kind, List<Route> routes) {
 
         /** Whether a key at or below the target may be the copy of a key in these ranges of the source. */
         public boolean mayComeFrom(Key key, List<KeyRange> ranges) {
-            Key origin = key.moved(target, source);
+            Key origin = key.moved(/* source= */ target, /* target= */ source);
             // These mappings give several source keys the same target.
             boolean isAmbiguous = source.isRoot() != target.isRoot() || source.separator() != target.separator();
             return ranges.stream().anyMatch(range -> isAmbiguous || range.contains(origin));

@@ -57,25 +57,35 @@ class LargeReadsIT {
     @TempDir
     private Path folder;
 
-    private LocalCluster cluster;
+    private Process process;
     private URI member;
 
     @BeforeEach
     void start() throws Exception {
+        ClusterSettings smallHeap =
+                new ClusterSettings(Optional.empty(), Optional.empty(), Optional.of(new MemberMemory(192)));
         List<Integer> ports = ClusterFixture.freePorts(2);
-        new ClusterFiles(folder)
-                .save(ClusterRecord.founding(Map.of("etcd1", new MemberPorts(ports.get(0), ports.get(1)))));
-        cluster = LocalCluster.open(
-                folder, ClusterSpec.ANY.withMemory(Optional.of(new MemberMemory(192))), NodeRuntime.find(), _ -> {});
-        cluster.start();
-        cluster.awaitReady(ClusterFixture.PATIENCE);
-        member = cluster.endpoints().getFirst().uri();
+        ClusterLayout cluster = ClusterLayout.of(
+                folder,
+                ClusterRecord.founding(Map.of("etcd1", new MemberPorts(ports.get(0), ports.get(1))))
+                        .with(smallHeap));
+        MemberLayout only = cluster.members().getFirst();
+        List<String> command = new ArrayList<>(
+                NodeCommand.of(NodeRuntime.find(), cluster, only).arguments());
+        // It would compact the deleted values at the quota before the watchers read them.
+        command.remove("--auto-compaction-near-quota");
+        process = new ProcessBuilder(command)
+                .redirectErrorStream(true)
+                .redirectOutput(only.logFile().toFile())
+                .start();
+        member = only.endpoint().uri();
+        ClusterFixture.await("the member is healthy", ClusterFixture.PATIENCE, this::isHealthy);
     }
 
     @AfterEach
-    void stop() {
+    void stop() throws InterruptedException {
         http.shutdownNow();
-        cluster.close();
+        process.destroyForcibly().waitFor();
     }
 
     @ParameterizedTest(name = "values of {0} bytes")
@@ -144,6 +154,16 @@ class LargeReadsIT {
 
         assertEachReadsMoreThan(15_000_000, List.of(json("kv/range", ALL)));
         assertThatIOException().isThrownBy(() -> stalled.getFirst().transferTo(OutputStream.nullOutputStream()));
+    }
+
+    private boolean isHealthy() throws InterruptedException {
+        try {
+            HttpRequest request =
+                    HttpRequest.newBuilder(member.resolve("/health")).build();
+            return http.send(request, BodyHandlers.discarding()).statusCode() == 200;
+        } catch (IOException notListening) {
+            return false;
+        }
     }
 
     /** Returns the number of keys. */

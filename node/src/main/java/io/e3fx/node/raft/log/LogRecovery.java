@@ -81,7 +81,7 @@ public final class LogRecovery {
         LogFiles files = LogFiles.in(storage.log());
         long lastTerm = Math.max(files.lastTerm().orElse(0), snapshot.getTerm());
         if (files.deleteIfSuperseded(snapshot.getIndex())) {
-            repaired.accept("deleted a stale log left by a crash; a newer snapshot supersedes it");
+            repaired.accept("deleted a log that ends before the newest snapshot");
         }
         if (lastTerm > 0 && termFile(storage, group).catchUp(lastTerm, self)) {
             repaired.accept("restored term " + lastTerm + ", which was lost in a crash");

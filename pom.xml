@@ -21,9 +21,9 @@
     <module>node/base</module>
     <module>node/messages</module>
     <module>node/snapshot</module>
+    <module>launcher/client</module>
     <module>node</module>
     <module>.ci/lint</module>
-    <module>launcher/client</module>
     <module>launcher</module>
     <module>app</module>
     <module>packaging</module>
@@ -86,6 +86,7 @@
       <dependency><groupId>io.e3fx</groupId><artifactId>messages</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.e3fx</groupId><artifactId>snapshot</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.e3fx</groupId><artifactId>node</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.e3fx</groupId><artifactId>node</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>io.e3fx</groupId><artifactId>client</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.e3fx</groupId><artifactId>launcher</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.e3fx</groupId><artifactId>app</artifactId><version>${project.version}</version></dependency>

@@ -10,15 +10,19 @@
   </properties>
 
   <dependencies>
-    <!-- Only the order of the build: the tests start packaged nodes, nothing compiles against them. -->
-    <dependency>
-      <groupId>io.e3fx</groupId><artifactId>node</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope>
-      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
-    </dependency>
     <dependency><groupId>io.e3fx</groupId><artifactId>client</artifactId></dependency>
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
     <!-- A client of the v3 API that others wrote. -->
     <dependency><groupId>io.etcd</groupId><artifactId>jetcd-core</artifactId><scope>test</scope></dependency>
+    <!-- The test kit. The client already has a logging provider. -->
+    <dependency>
+      <groupId>io.e3fx</groupId><artifactId>node</artifactId><scope>test</scope>
+      <exclusions><exclusion><groupId>org.slf4j</groupId><artifactId>slf4j-simple</artifactId></exclusion></exclusions>
+    </dependency>
+    <dependency>
+      <groupId>io.e3fx</groupId><artifactId>node</artifactId><type>test-jar</type><scope>test</scope>
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
   </dependencies>
 
   <build>

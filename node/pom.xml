@@ -22,6 +22,11 @@
     <dependency><groupId>io.prometheus</groupId><artifactId>prometheus-metrics-instrumentation-jvm</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-simple</artifactId><scope>runtime</scope></dependency>
+    <!-- For the test kit, which connects clients to members in the same process. -->
+    <dependency>
+      <groupId>io.e3fx</groupId><artifactId>client</artifactId><scope>test</scope>
+      <exclusions><exclusion><groupId>org.slf4j</groupId><artifactId>slf4j-nop</artifactId></exclusion></exclusions>
+    </dependency>
   </dependencies>
 
   <build>
@@ -59,16 +64,31 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
-        <configuration>
-          <outputDirectory>${project.build.directory}/lib</outputDirectory>
-          <!-- Run by -jar: the order of the class path is settled, as the JVM's cache of classes needs it. -->
-          <archive>
-            <manifest>
-              <addClasspath>true</addClasspath>
-              <mainClass>io.e3fx.node.Main</mainClass>
-            </manifest>
-          </archive>
-        </configuration>
+        <executions>
+          <execution>
+            <id>default-jar</id>
+            <configuration>
+              <outputDirectory>${project.build.directory}/lib</outputDirectory>
+              <!-- Run by -jar: the order of the class path is settled, as the JVM's cache of classes needs it. -->
+              <archive>
+                <manifest>
+                  <addClasspath>true</addClasspath>
+                  <mainClass>io.e3fx.node.Main</mainClass>
+                </manifest>
+              </archive>
+            </configuration>
+          </execution>
+          <execution>
+            <id>test-kit</id>
+            <goals><goal>test-jar</goal></goals>
+            <configuration>
+              <!-- Maven resolves this jar even with -Dmaven.test.skip, so it must exist, if only empty. -->
+              <skip>false</skip>
+              <includes><include>io/e3fx/testkit/**</include><include>io/e3fx/node/**/InMemory*</include></includes>
+              <excludes><exclude>**/*Test.class</exclude><exclude>**/*Test$*.class</exclude></excludes>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
     </plugins>
   </build>

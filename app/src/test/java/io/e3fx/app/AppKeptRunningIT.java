@@ -13,6 +13,7 @@ import io.e3fx.launcher.cluster.ClusterSpec;
 import io.e3fx.launcher.cluster.ClusterStatus;
 import io.e3fx.launcher.cluster.KnownCluster;
 import io.e3fx.launcher.cluster.MemberState;
+import io.e3fx.testkit.DefaultPorts;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

@@ -20,6 +20,7 @@ import io.e3fx.launcher.cluster.KnownCluster;
 import io.e3fx.launcher.cluster.LocalCluster;
 import io.e3fx.launcher.cluster.NodeRuntime;
 import io.e3fx.launcher.cluster.Order;
+import io.e3fx.testkit.DefaultPorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,5 +1,6 @@
 package io.e3fx.app;
 
+import io.e3fx.testkit.FreePorts;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;

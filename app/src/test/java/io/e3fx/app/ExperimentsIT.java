@@ -32,6 +32,7 @@ import io.e3fx.launcher.experiment.Observation.Operation;
 import io.e3fx.launcher.experiment.Outcome;
 import io.e3fx.messages.PutRequest;
 import io.e3fx.messages.RangeRequest;
+import io.e3fx.testkit.FreePorts;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -6,6 +6,7 @@ import io.e3fx.app.fx.FxExtension;
 import io.e3fx.app.session.MemberView;
 import io.e3fx.app.shell.Settings;
 import io.e3fx.launcher.cluster.ClusterHome;
+import io.e3fx.testkit.DefaultPorts;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

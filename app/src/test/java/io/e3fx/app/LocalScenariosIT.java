@@ -1,6 +1,7 @@
 package io.e3fx.app;
 
 import io.e3fx.app.fx.FxExtension;
+import io.e3fx.testkit.DefaultPorts;
 import java.io.IOException;
 import java.nio.file.Path;
 import javafx.scene.input.KeyCode;

@@ -12,6 +12,7 @@ import io.e3fx.app.session.ReadResult;
 import io.e3fx.launcher.client.ApiVersion;
 import io.e3fx.launcher.client.Endpoint;
 import io.e3fx.launcher.client.Key;
+import io.e3fx.testkit.FreePorts;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.InstantSource;

@@ -7,6 +7,7 @@ import io.e3fx.launcher.client.v2.Health;
 import io.e3fx.launcher.client.v2.V2Client;
 import io.e3fx.launcher.cluster.ClusterException;
 import io.e3fx.launcher.cluster.NodeRuntime;
+import io.e3fx.testkit.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

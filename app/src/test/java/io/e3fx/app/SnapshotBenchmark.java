@@ -12,6 +12,7 @@ import io.e3fx.messages.KeyValue;
 import io.e3fx.snapshot.Change;
 import io.e3fx.snapshot.SnapshotInfo;
 import io.e3fx.snapshot.SnapshotStream;
+import io.e3fx.testkit.FreePorts;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

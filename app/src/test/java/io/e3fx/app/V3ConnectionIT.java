@@ -38,6 +38,7 @@ import io.e3fx.launcher.client.WritableKeys;
 import io.e3fx.launcher.client.Write;
 import io.e3fx.launcher.client.tls.TlsFiles;
 import io.e3fx.launcher.client.v3.V3Client;
+import io.e3fx.testkit.FreePorts;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -3,6 +3,7 @@ package io.e3fx.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.node.tls.TestTls;
+import io.e3fx.testkit.FreePorts;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

@@ -3,6 +3,7 @@ package io.e3fx.node;
 import io.e3fx.node.config.Invocation;
 import io.e3fx.node.raft.settings.TerminationListener;
 import io.e3fx.node.tls.TestTls;
+import io.e3fx.testkit.FreePorts;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

@@ -2,6 +2,7 @@ package io.e3fx.launcher.cluster;
 
 import io.e3fx.launcher.client.Endpoint;
 import io.e3fx.launcher.client.v2.V2Client;
+import io.e3fx.testkit.FreePorts;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;

@@ -2,7 +2,6 @@ package io.e3fx.node.raft;
 
 import static java.util.concurrent.TimeUnit.SECONDS;
 
-import io.e3fx.node.FreePorts;
 import io.e3fx.node.cluster.ClusterId;
 import io.e3fx.node.cluster.ClusterMember;
 import io.e3fx.node.cluster.DataId;
@@ -33,6 +32,7 @@ import io.e3fx.node.v2.Expiry;
 import io.e3fx.node.v2.KeyCommand;
 import io.e3fx.node.v2.KeyOutcome;
 import io.e3fx.node.v2.KeyPath;
+import io.e3fx.testkit.FreePorts;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;

@@ -1,4 +1,4 @@
-package io.e3fx.app;
+package io.e3fx.testkit;
 
 import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.WRITE;
@@ -11,7 +11,7 @@ import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
 /** Runs test classes that start a local cluster on the default ports one at a time, across all test JVMs. */
-final class DefaultPorts implements BeforeAllCallback, AfterAllCallback {
+public final class DefaultPorts implements BeforeAllCallback, AfterAllCallback {
     private FileChannel lock;
 
     @Override

@@ -1,4 +1,4 @@
-package io.e3fx.node;
+package io.e3fx.testkit;
 
 import java.io.IOException;
 import java.net.InetAddress;

@@ -60,6 +60,8 @@
     <spring-security.version>7.1.2</spring-security.version>
     <slf4j.version>2.0.18</slf4j.version>
     <snakeyaml.version>3.2</snakeyaml.version>
+    <!-- Since 3.6.1, parallel forks work when Maven's own JDK cannot load the test classes. 3.7 needs Maven 3.9. -->
+    <surefire.version>3.6.1</surefire.version>
     <testfx.version>4.0.18</testfx.version>
 
     <!-- Where the packaged node and its libraries are; the tests of later modules start processes from it. -->
@@ -68,10 +70,8 @@
     <test.argLine/>
     <!-- Test JVMs end before the optimizing JIT compiler pays off. -->
     <test.jvmArgs>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</test.jvmArgs>
-    <!-- JVMs that run test classes in parallel; see the profile "format". -->
-    <test.forks>${forks.waiting}</test.forks>
-    <forks.waiting>1</forks.waiting>
-    <forks.busy>1</forks.busy>
+    <!-- JVMs that run test classes in parallel. At most 3: see FreePorts. -->
+    <test.forks>3</test.forks>
     <!-- An order that starts the slowest classes early. -->
     <it.runOrder>alphabetical</it.runOrder>
     <!-- Tags of process tests: which are run (all where empty), and which are not. -->
@@ -180,7 +180,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-surefire-plugin</artifactId>
-          <version>3.5.4</version>
+          <version>${surefire.version}</version>
           <configuration>
             <useModulePath>false</useModulePath>
             <trimStackTrace>false</trimStackTrace>
@@ -194,7 +194,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-failsafe-plugin</artifactId>
-          <version>3.5.4</version>
+          <version>${surefire.version}</version>
           <configuration>
             <useModulePath>false</useModulePath>
             <groups>${it.groups}</groups>
@@ -202,7 +202,8 @@
             <trimStackTrace>false</trimStackTrace>
             <argLine>-Duser.language=en --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -De3fx.test.fork=${surefire.forkNumber} ${test.jvmArgs} ${test.argLine}</argLine>
             <forkCount>${test.forks}</forkCount>
-            <runOrder>${it.runOrder}</runOrder>
+            <!-- The first value orders the classes. On its own, it would also reorder their methods. -->
+            <runOrder>${it.runOrder},filesystem</runOrder>
             <systemPropertyVariables>
               <e3fx.node.lib>${e3fx.node.lib}</e3fx.node.lib>
             </systemPropertyVariables>
@@ -383,14 +384,9 @@
       </build>
     </profile>
     <profile>
-      <!-- What needs Maven itself to run on JDK 25: the formatter, and parallel forks, for which it loads the test classes. -->
+      <!-- The formatter needs Maven itself to run on JDK 25. -->
       <id>format</id>
       <activation><jdk>[25,)</jdk></activation>
-      <properties>
-        <!-- At most 3: see FreePorts. -->
-        <forks.waiting>3</forks.waiting>
-        <forks.busy>2</forks.busy>
-      </properties>
       <build>
         <plugins>
           <plugin>

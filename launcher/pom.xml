@@ -78,6 +78,6 @@
 
   <profiles>
     <!-- These tests keep three members busy each. -->
-    <profile><id>long</id><properties><test.forks>${forks.busy}</test.forks></properties></profile>
+    <profile><id>long</id><properties><test.forks>2</test.forks></properties></profile>
   </profiles>
 </project>

@@ -64,8 +64,12 @@
     <surefire.version>3.6.1</surefire.version>
     <testfx.version>4.0.18</testfx.version>
 
-    <!-- Where the packaged node and its libraries are; the tests of later modules start processes from it. -->
+    <!-- Where the packaged node and its libraries are. -->
     <e3fx.node.lib>${maven.multiModuleProjectDirectory}/node/target/lib</e3fx.node.lib>
+    <!-- Where integration tests start members from, and the program that prepares that directory. -->
+    <it.node.lib>${maven.multiModuleProjectDirectory}/node/target/test-lib</it.node.lib>
+    <it.node.setup>io.e3fx.launcher.cluster.MakeTestRuntime</it.node.setup>
+    <maven.test.skip>false</maven.test.skip>
     <lint.skip>false</lint.skip>
     <test.argLine/>
     <!-- Test JVMs end before the optimizing JIT compiler pays off. -->
@@ -205,7 +209,7 @@
             <!-- The first value orders the classes. On its own, it would also reorder their methods. -->
             <runOrder>${it.runOrder},filesystem</runOrder>
             <systemPropertyVariables>
-              <e3fx.node.lib>${e3fx.node.lib}</e3fx.node.lib>
+              <e3fx.node.lib>${it.node.lib}</e3fx.node.lib>
             </systemPropertyVariables>
           </configuration>
           <executions>
@@ -296,6 +300,9 @@
         <lint.skip>true</lint.skip>
         <test.jvmArgs/>
         <test.forks>1</test.forks>
+        <!-- Members run with the shipped JVM options. -->
+        <it.node.lib>${e3fx.node.lib}</it.node.lib>
+        <it.node.setup>io.e3fx.launcher.cli.MakeNodeCache</it.node.setup>
       </properties>
       <build>
         <plugins>
@@ -316,6 +323,11 @@
     <profile>
       <!-- Instead of the other tests: a hundred thousand made-up requests against a member. -->
       <id>fuzz</id>
+      <properties>
+        <!-- Members run with the shipped JVM options. -->
+        <it.node.lib>${e3fx.node.lib}</it.node.lib>
+        <it.node.setup>io.e3fx.launcher.cli.MakeNodeCache</it.node.setup>
+      </properties>
       <build>
         <plugins>
           <plugin>

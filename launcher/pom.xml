@@ -60,15 +60,16 @@
             <phase>pre-integration-test</phase>
             <goals><goal>exec</goal></goals>
             <configuration>
+              <skip>${maven.test.skip}</skip>
               <executable>java</executable>
+              <classpathScope>test</classpathScope>
               <arguments>
                 <argument>-XX:TieredStopAtLevel=1</argument>
-                <argument>-De3fx.node.lib=${e3fx.node.lib}</argument>
-                <argument>-cp</argument><argument>${project.build.directory}/lib/*</argument>
-                <argument>io.e3fx.launcher.cli.MakeNodeCache</argument>
+                <argument>-De3fx.node.lib=${it.node.lib}</argument>
+                <argument>-classpath</argument><classpath/>
+                <argument>${it.node.setup}</argument>
+                <argument>${e3fx.node.lib}</argument>
               </arguments>
-              <!-- 1: the training failed or timed out. Members start without a cache, only more slowly. -->
-              <successCodes><successCode>0</successCode><successCode>1</successCode></successCodes>
             </configuration>
           </execution>
         </executions>

@@ -1,0 +1,72 @@
+package io.e3fx.launcher.cluster;
+
+import static java.nio.file.StandardCopyOption.COPY_ATTRIBUTES;
+
+import io.e3fx.files.Folders;
+import io.e3fx.launcher.bench.Training;
+import java.io.IOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+
+/**
+ * A build step that prepares the directory from which integration tests start members: the packaged jars, JVM options for a
+ * short life, and an AOT cache.
+ */
+public final class MakeTestRuntime {
+    /** With the shipped options, a member that lives for a few seconds spends half of its CPU time in the JIT compilers. */
+    private static final String SHORT_LIFE = """
+
+            # Only in tests: compile less, and later.
+            -XX:TieredStopAtLevel=1
+            -XX:-AOTReplayTraining
+            -XX:Tier0InvokeNotifyFreqLog=7
+            """;
+
+    /** Enough to load the classes; the method profiles are not used. */
+    private static final Training TRAINING = new Training(Duration.ofMillis(50));
+
+    private MakeTestRuntime() {}
+
+    /** Fills the directory {@code e3fx.node.lib} from the packaged node in {@code args[0]}. Keeps a cache that is up to date. */
+    public static void main(String[] args) throws Exception {
+        Path packaged = Path.of(args[0]);
+        Path lib = Files.createDirectories(Path.of(System.getProperty("e3fx.node.lib")));
+        copyJars(packaged, lib);
+        writeOptions(packaged.resolve(NodeRuntime.JVM_OPTIONS), lib.resolve(NodeRuntime.JVM_OPTIONS));
+
+        NodeRuntime runtime = NodeRuntime.find();
+        if (runtime.cache().isEmpty()) {
+            Path scratch = Files.createTempDirectory("e3fx-training");
+            try {
+                NodeCache.make(runtime, scratch, TRAINING::run);
+            } catch (ClusterException e) {
+                System.err.println("Members will start more slowly: " + e.getMessage());
+            } finally {
+                Folders.delete(scratch);
+            }
+        }
+        System.exit(0);
+    }
+
+    private static void copyJars(Path from, Path to) throws IOException {
+        try (DirectoryStream<Path> old = Files.newDirectoryStream(to, "*.jar");
+                DirectoryStream<Path> jars = Files.newDirectoryStream(from, "*.jar")) {
+            for (Path jar : old) {
+                Files.delete(jar);
+            }
+            for (Path jar : jars) {
+                Files.copy(jar, to.resolve(jar.getFileName()), COPY_ATTRIBUTES);
+            }
+        }
+    }
+
+    /** Leaves an equal file untouched, because its time is part of the cache's name. */
+    private static void writeOptions(Path from, Path to) throws IOException {
+        String options = Files.readString(from) + SHORT_LIFE;
+        if (Files.notExists(to) || !Files.readString(to).equals(options)) {
+            Files.writeString(to, options);
+        }
+    }
+}

@@ -70,7 +70,8 @@
     <it.node.lib>${maven.multiModuleProjectDirectory}/node/target/test-lib</it.node.lib>
     <it.node.setup>io.e3fx.launcher.cluster.MakeTestRuntime</it.node.setup>
     <maven.test.skip>false</maven.test.skip>
-    <lint.skip>false</lint.skip>
+    <!-- Lint takes longer than all compilation together. .ci/check and .ci/run enable it. -->
+    <lint.skip>true</lint.skip>
     <test.argLine/>
     <!-- Test JVMs end before the optimizing JIT compiler pays off. -->
     <test.jvmArgs>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</test.jvmArgs>
@@ -297,7 +298,6 @@
       <!-- Measurements instead of tests: docs/performance.md. -->
       <id>bench</id>
       <properties>
-        <lint.skip>true</lint.skip>
         <test.jvmArgs/>
         <test.forks>1</test.forks>
         <!-- Members run with the shipped JVM options. -->

@@ -75,6 +75,7 @@
     <test.argLine/>
     <!-- Test JVMs end before the optimizing JIT compiler pays off. -->
     <test.jvmArgs>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</test.jvmArgs>
+    <test.commonArgs>-Duser.language=en --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -De3fx.test.fork=${surefire.forkNumber} ${test.jvmArgs}</test.commonArgs>
     <!-- JVMs that run test classes in parallel. At most 3: see FreePorts. -->
     <test.forks>3</test.forks>
     <!-- An order that starts the slowest classes early. -->
@@ -189,7 +190,7 @@
           <configuration>
             <useModulePath>false</useModulePath>
             <trimStackTrace>false</trimStackTrace>
-            <argLine>-Duser.language=en --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -De3fx.test.fork=${surefire.forkNumber} ${test.jvmArgs} ${test.argLine}</argLine>
+            <argLine>${test.commonArgs} ${test.argLine}</argLine>
             <forkCount>${test.forks}</forkCount>
             <systemPropertyVariables>
               <e3fx.node.lib>${e3fx.node.lib}</e3fx.node.lib>
@@ -205,7 +206,7 @@
             <groups>${it.groups}</groups>
             <excludedGroups>${it.excludedGroups}</excludedGroups>
             <trimStackTrace>false</trimStackTrace>
-            <argLine>-Duser.language=en --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -De3fx.test.fork=${surefire.forkNumber} ${test.jvmArgs} ${test.argLine}</argLine>
+            <argLine>${test.commonArgs} ${test.argLine}</argLine>
             <forkCount>${test.forks}</forkCount>
             <!-- The first value orders the classes. On its own, it would also reorder their methods. -->
             <runOrder>${it.runOrder},filesystem</runOrder>
@@ -260,6 +261,30 @@
   </build>
 
   <profiles>
+    <profile>
+      <!-- For .ci/run: lint, and the default, long and display tests in one build. Needs a display. -->
+      <id>ci</id>
+      <properties>
+        <lint.skip>false</lint.skip>
+        <it.excludedGroups>clients</it.excludedGroups>
+        <!-- All tests but those of the display must pass without one. -->
+        <surefire.excludedEnvironmentVariables>DISPLAY</surefire.excludedEnvironmentVariables>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-failsafe-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>default</id>
+                <configuration><excludedEnvironmentVariables>DISPLAY</excludedEnvironmentVariables></configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <profile>
       <!-- Instead of the other tests: the slow ones with programs that people use with etcd. -->
       <id>clients</id>

@@ -112,5 +112,28 @@
     <profile><id>bench</id><properties><test.argLine>-Dglass.platform=Headless -Dprism.order=sw -XX:+UseG1GC -XX:MaxGCPauseMillis=50</test.argLine></properties></profile>
     <profile><id>display</id><properties><test.argLine>-Dprism.order=sw</test.argLine></properties></profile>
     <profile><id>pictures</id><properties><test.argLine>-Dprism.order=sw</test.argLine></properties></profile>
+    <profile>
+      <id>ci</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-failsafe-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>display</id>
+                <goals><goal>integration-test</goal><goal>verify</goal></goals>
+                <configuration>
+                  <includes><include>**/*OnDisplay.java</include></includes>
+                  <argLine>${test.commonArgs} -Dprism.order=sw</argLine>
+                  <forkCount>1</forkCount>
+                  <summaryFile>${project.build.directory}/failsafe-reports/display-summary.xml</summaryFile>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
   </profiles>
 </project>

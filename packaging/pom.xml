@@ -12,6 +12,7 @@
     <!-- What the jars ask for, and what is only found as a service: curves of keys, numbers as each country writes them, archives. -->
     <image.modules>java.base,java.desktop,java.logging,java.management,java.naming,java.net.http,java.security.jgss,java.xml,jdk.crypto.ec,jdk.localedata,jdk.management,jdk.net,jdk.security.auth,jdk.unsupported,jdk.zipfs,javafx.controls</image.modules>
     <image.version>0.1.0</image.version>
+    <image.training>--long</image.training>
   </properties>
 
   <dependencies>
@@ -238,7 +239,7 @@
                     <argument>-De3fx.node.lib=${project.build.directory}/image/${image.node}</argument>
                     <argument>-cp</argument><argument>${project.basedir}/../launcher/target/lib/*</argument>
                     <argument>io.e3fx.launcher.cli.MakeNodeCache</argument>
-                    <argument>--long</argument>
+                    <argument>${image.training}</argument>
                   </arguments>
                   <!-- 1: the training failed or timed out. Members start without a cache, only more slowly. -->
                   <successCodes><successCode>0</successCode><successCode>1</successCode></successCodes>
@@ -258,6 +259,8 @@
         </plugins>
       </build>
     </profile>
+    <!-- These packages are not published, so the short AOT training is enough. -->
+    <profile><id>ci</id><properties><image.training/></properties></profile>
     <profile>
       <id>icon-linux</id>
       <activation><os><family>unix</family><name>!mac os x</name></os></activation>

@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -21,59 +22,58 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Real members answer as etcd 3.4.23 did when it was recorded, to the byte: one alone, three through their leader, three through
- * a follower. Indexes must be exact, so each of the three has processes of its own and plays its recordings one after the other;
- * the three play at the same time, for most of the time is spent waiting.
+ * Real members answer as etcd 3.4.23 did when it was recorded, to the byte. Each recording is played through a follower of three
+ * members, and through a leader: a single member, unless the recording needs three. Indexes must be exact, so a cluster plays
+ * one recording at a time; the two clusters play concurrently.
  */
 @Timeout(300)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class RecordingsIT {
-    /** How much longer than when it was recorded things may take: three clusters share the machine. */
+    /** How much longer than when it was recorded things may take: several clusters share the machine. */
     private static final double SLOW = 1.5;
 
     private final List<Recording> recordings = Recording.all();
     private final List<Way> ways = new ArrayList<>();
+    private final List<MemberProcesses> clusters = new ArrayList<>();
 
     @TempDir
     private static Path folder;
 
     /** One way to the members, and what was found on it. */
-    private record Way(
-            String name,
-            MemberProcesses members,
-            List<URI> bases,
-            Map<String, CompletableFuture<List<String>>> problems) {
-        boolean plays(Recording recording) {
-            return bases.size() > 1 || !recording.tags().contains("cluster");
-        }
-    }
+    private record Way(String name, List<URI> bases, Map<String, CompletableFuture<List<String>>> problems) {}
 
     @BeforeAll
     void startMembersAndPlay() throws Exception {
-        MemberProcesses one = MemberProcesses.start(folder.resolve("one"), 1);
-        add("one member", one, one.clientUrls());
-        MemberProcesses three = MemberProcesses.start(folder.resolve("leader"), 3);
-        add("three through the leader", three, three.leaderFirst());
-        MemberProcesses others = MemberProcesses.start(folder.resolve("follower"), 3);
-        add("three through a follower", others, others.leaderFirst().reversed());
+        Predicate<Recording> needsCluster = recording -> recording.tags().contains("cluster");
+        List<URI> three = start(3).leaderFirst();
+        Way follower = add("three through a follower", three.reversed(), _ -> true);
+        Way leader = add("three through the leader", three, needsCluster);
+        Thread.startVirtualThread(() -> List.of(follower, leader).forEach(this::playAll));
+        Way single = add("one member", start(1).clientUrls(), needsCluster.negate());
+        Thread.startVirtualThread(() -> playAll(single));
     }
 
-    private void add(String name, MemberProcesses members, List<URI> bases) {
-        Way way = new Way(name, members, bases, new LinkedHashMap<>());
+    private MemberProcesses start(int size) throws Exception {
+        clusters.add(MemberProcesses.start(folder.resolve("size-" + size), size));
+        return clusters.getLast();
+    }
+
+    private Way add(String name, List<URI> bases, Predicate<Recording> selected) {
+        Way way = new Way(name, bases, new LinkedHashMap<>());
         ways.add(way);
         for (Recording recording : recordings) {
-            if (way.plays(recording)) {
+            if (selected.test(recording)) {
                 way.problems().put(recording.name(), new CompletableFuture<>());
             }
         }
-        Thread.startVirtualThread(() -> playAll(way));
+        return way;
     }
 
     private void playAll(Way way) {
         try {
             RecordingPlayer player = new RecordingPlayer(way.bases(), SLOW);
             for (Recording recording : recordings) {
-                if (way.plays(recording)) {
+                if (way.problems().containsKey(recording.name())) {
                     way.problems().get(recording.name()).complete(player.play(recording));
                 }
             }
@@ -84,7 +84,7 @@ class RecordingsIT {
 
     @AfterAll
     void end() {
-        ways.forEach(way -> way.members().close());
+        clusters.forEach(MemberProcesses::close);
     }
 
     @TestFactory

@@ -7,6 +7,8 @@
 
   <properties>
     <it.runOrder>reversealphabetical</it.runOrder>
+    <!-- No rule of ArchitectureTest looks into the classes of libraries, and parsing them is slow. -->
+    <test.argLine>-Darchunit.resolveMissingDependenciesFromClassPath=false</test.argLine>
   </properties>
 
   <dependencies>
@@ -80,5 +82,6 @@
   <profiles>
     <!-- These tests keep three members busy each. -->
     <profile><id>long</id><properties><test.forks>2</test.forks></properties></profile>
+    <profile><id>ci</id><properties><test.forks>2</test.forks></properties></profile>
   </profiles>
 </project>

@@ -5,6 +5,11 @@
   <artifactId>node</artifactId>
   <name>e3fx node</name>
 
+  <properties>
+    <!-- No rule of ArchitectureTest looks into the classes of libraries, and parsing them is slow. -->
+    <test.argLine>-Darchunit.resolveMissingDependenciesFromClassPath=false</test.argLine>
+  </properties>
+
   <dependencies>
     <dependency><groupId>io.e3fx</groupId><artifactId>base</artifactId></dependency>
     <dependency><groupId>io.e3fx</groupId><artifactId>messages</artifactId></dependency>

@@ -84,7 +84,7 @@ class DetachedIT {
     }
 
     @Test
-    void anUpWithoutDetachJoinsItAndLeavesItAsItWas() throws Exception {
+    void outlivesAnUpWithoutDetachAndExitsWhenItsStayFileIsDeleted() throws Exception {
         Path output = home.resolve("joined.out");
         Process up = e3fx(output, "up");
         try {
@@ -102,10 +102,7 @@ class DetachedIT {
         } finally {
             up.destroyForcibly().waitFor();
         }
-    }
 
-    @Test
-    void itEndsWhenItIsNotToStayAnyMoreAndNobodyOwnsIt() throws Exception {
         Path folder = home.resolve("clusters").resolve("default");
 
         Files.delete(folder.resolve("stay"));

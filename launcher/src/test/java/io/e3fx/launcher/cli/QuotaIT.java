@@ -89,9 +89,11 @@ class QuotaIT {
         return http.send(request, HttpResponse.BodyHandlers.discarding()).statusCode();
     }
 
+    /** Only {@code up} needs a process of its own. */
     private String run(int status, String... arguments) throws Exception {
-        CommandRun run = CommandProcess.run(home, arguments);
-        assertThat(run.status()).as(run.out()).isEqualTo(status);
+        boolean isUp = arguments[0].equals("up");
+        CommandRun run = isUp ? CommandProcess.run(home, arguments) : CommandRun.of(home, arguments);
+        assertThat(run.status()).as("%s", run).isEqualTo(status);
         return run.out();
     }
 }

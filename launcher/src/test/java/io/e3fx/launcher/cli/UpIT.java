@@ -86,8 +86,9 @@ class UpIT {
     }
 
     @Test
-    void orderedDownFromElsewhereItSaysThatTheMembersAreStopped() throws Exception {
+    void rejectsASecondUpAndReportsADownFromElsewhere() throws Exception {
         awaitLine(SERVING);
+        assertSecondUpIsRejectedInOneLine();
 
         assertThat(CommandRun.of(home, "down").status()).isZero();
 
@@ -115,20 +116,6 @@ class UpIT {
         try (V2Client client = new V2Client(List.of(firstEndpoint()))) {
             assertThat(client.get("/kept").value().value()).contains(Bytes.of("yes"));
         }
-    }
-
-    @Test
-    void aSecondOneIsRefusedInOneLine() throws Exception {
-        awaitLine(SERVING);
-
-        Process second = builder().redirectErrorStream(true).start();
-
-        assertThat(second.waitFor(30, TimeUnit.SECONDS)).isTrue();
-        assertThat(second.exitValue()).isEqualTo(1);
-        assertThat(new String(second.getInputStream().readAllBytes(), java.nio.charset.StandardCharsets.UTF_8))
-                .startsWith(
-                        "e3fx: this cluster is already running (process " + up.pid() + "): use it at http://127.0.0.1:")
-                .hasLineCount(1);
     }
 
     @Test
@@ -207,6 +194,17 @@ class UpIT {
         up.destroyForcibly().waitFor();
 
         awaitGone(members);
+    }
+
+    private void assertSecondUpIsRejectedInOneLine() throws Exception {
+        Process second = builder().redirectErrorStream(true).start();
+
+        assertThat(second.waitFor(30, TimeUnit.SECONDS)).isTrue();
+        assertThat(second.exitValue()).isEqualTo(1);
+        assertThat(new String(second.getInputStream().readAllBytes(), java.nio.charset.StandardCharsets.UTF_8))
+                .startsWith(
+                        "e3fx: this cluster is already running (process " + up.pid() + "): use it at http://127.0.0.1:")
+                .hasLineCount(1);
     }
 
     private Process up() throws Exception {

@@ -56,10 +56,12 @@ class CompletionTest {
                     complete -C (string join ' ' -- $argv) | string replace -r '\\t.*' ''
                     """);
 
-    /** A zsh at a terminal of its own, with the whole of its completion; ends when the line is completed. */
+    /** A zsh at a terminal of its own, with its real completion system; ends when the line is completed. */
     private static final String ZSH_AT_A_TERMINAL = """
             zmodload zsh/zpty
             zpty z 'TERM=dumb zsh -f -i'
+            # Omit the completions of other programs: compinit would read a thousand files.
+            zpty -w z 'fpath=(${fpath:#*/(Unix|Linux|BSD|Darwin|Debian|Solaris|X|vendor-completions)})'
             zpty -w z 'autoload -Uz compinit; '$1'; print READY-$((1 + 1))'
             zpty -r z said '*READY-2*'
             zpty -n -w z $'e3fx stop -c dev.2 o\\t'

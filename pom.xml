@@ -92,6 +92,7 @@
       <dependency><groupId>io.e3fx</groupId><artifactId>messages</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.e3fx</groupId><artifactId>snapshot</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.e3fx</groupId><artifactId>node</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.e3fx</groupId><artifactId>node</artifactId><version>${project.version}</version><classifier>classes</classifier></dependency>
       <dependency><groupId>io.e3fx</groupId><artifactId>node</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>io.e3fx</groupId><artifactId>client</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.e3fx</groupId><artifactId>launcher</artifactId><version>${project.version}</version></dependency>

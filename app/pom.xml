@@ -25,7 +25,7 @@
     <dependency><groupId>org.testfx</groupId><artifactId>testfx-junit5</artifactId><scope>test</scope></dependency>
     <!-- The test kit. The client already has a logging provider. -->
     <dependency>
-      <groupId>io.e3fx</groupId><artifactId>node</artifactId><scope>test</scope>
+      <groupId>io.e3fx</groupId><artifactId>node</artifactId><classifier>classes</classifier><scope>test</scope>
       <exclusions><exclusion><groupId>org.slf4j</groupId><artifactId>slf4j-simple</artifactId></exclusion></exclusions>
     </dependency>
     <dependency>

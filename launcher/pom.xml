@@ -18,7 +18,7 @@
     <dependency><groupId>io.etcd</groupId><artifactId>jetcd-core</artifactId><scope>test</scope></dependency>
     <!-- The test kit. The client already has a logging provider. -->
     <dependency>
-      <groupId>io.e3fx</groupId><artifactId>node</artifactId><scope>test</scope>
+      <groupId>io.e3fx</groupId><artifactId>node</artifactId><classifier>classes</classifier><scope>test</scope>
       <exclusions><exclusion><groupId>org.slf4j</groupId><artifactId>slf4j-simple</artifactId></exclusion></exclusions>
     </dependency>
     <dependency>

@@ -84,6 +84,12 @@
             </configuration>
           </execution>
           <execution>
+            <!-- For other modules' tests, to which the Class-Path above would add a second logging provider. -->
+            <id>classes</id>
+            <goals><goal>jar</goal></goals>
+            <configuration><classifier>classes</classifier></configuration>
+          </execution>
+          <execution>
             <id>test-kit</id>
             <goals><goal>test-jar</goal></goals>
             <configuration>

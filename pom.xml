@@ -70,6 +70,9 @@
     <it.node.lib>${maven.multiModuleProjectDirectory}/node/target/test-lib</it.node.lib>
     <it.node.setup>io.e3fx.launcher.cluster.MakeTestRuntime</it.node.setup>
     <maven.test.skip>false</maven.test.skip>
+    <!-- Failsafe itself ignores -DskipTests. -->
+    <skipTests>false</skipTests>
+    <skipITs>${skipTests}</skipITs>
     <!-- Lint takes longer than all compilation together. .ci/check and .ci/run enable it. -->
     <lint.skip>true</lint.skip>
     <test.argLine/>

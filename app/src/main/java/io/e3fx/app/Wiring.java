@@ -4,6 +4,7 @@ import io.e3fx.app.editor.Drafts;
 import io.e3fx.app.fx.Background;
 import io.e3fx.app.fx.FxMailbox;
 import io.e3fx.app.fx.Texts;
+import io.e3fx.app.local.ClusterControl;
 import io.e3fx.app.local.ClusterTexts;
 import io.e3fx.app.local.LocalClusterControl;
 import io.e3fx.app.local.LocalClusters;
@@ -15,17 +16,18 @@ import io.e3fx.app.shell.SettingsFile;
 import io.e3fx.app.shell.SettingsStore;
 import io.e3fx.app.shell.Theme;
 import io.e3fx.app.value.ValueChoices;
+import io.e3fx.launcher.client.Environment;
 import io.e3fx.launcher.cluster.ClusterHome;
 import java.nio.file.Path;
-import java.time.InstantSource;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
+import java.util.function.BiFunction;
 import javafx.stage.Stage;
 
 /** Builds the application's objects and closes them in reverse order. Confined to the FX thread. */
 public final class Wiring {
 
-    private final ExecutorService executor = Background.virtualThreads();
+    private final ExecutorService executor;
     private final LocalClusters clusters;
     private final Theme theme;
     private final MainWindow window;
@@ -37,7 +39,19 @@ public final class Wiring {
      * @param settings what was saved last, see {@link #settingsFile}
      */
     public Wiring(Stage stage, Optional<Path> home, Settings settings) {
-        Background background = new Background(executor, FxMailbox.onPulse());
+        this(stage, home, settings, Environment.SYSTEM, FxMailbox.onPulse(), LocalClusterControl::new);
+    }
+
+    /** The same with injected time, threads, network and local clusters. */
+    Wiring(
+            Stage stage,
+            Optional<Path> home,
+            Settings settings,
+            Environment environment,
+            FxMailbox mailbox,
+            BiFunction<Path, ClusterTexts, ClusterControl> controls) {
+        executor = environment.scheduler().executor("background");
+        Background background = new Background(executor, mailbox);
         Texts texts = Texts.load();
         ValueChoices choices = new ValueChoices();
         choices.wrapsProperty().set(settings.wrapping() == Settings.Wrapping.ON);
@@ -45,7 +59,7 @@ public final class Wiring {
                 background,
                 texts,
                 new ProblemTexts(texts::get),
-                InstantSource.system(),
+                environment,
                 new Drafts(home.orElseGet(Wiring::userSettings).resolve("drafts"), background),
                 choices);
         theme = new Theme(settings.preferences().appearance());
@@ -53,7 +67,7 @@ public final class Wiring {
         ClusterTexts clusterTexts = new ClusterTexts(texts);
         clusters = new LocalClusters(
                 home.map(ClusterHome::new).orElseGet(ClusterHome::ofUser),
-                folder -> new LocalClusterControl(folder, clusterTexts),
+                folder -> controls.apply(folder, clusterTexts),
                 clusterTexts,
                 background);
         SettingsStore memory = new SettingsStore(settingsFile(home), settings, background, this::warnOfUnsavedSettings);

@@ -76,7 +76,7 @@ class AppKeptRunningIT {
 
     @Test
     void theNextApplicationShowsThemAndEndsThemWhenThatIsChosen(FxRobot robot) throws Exception {
-        Driver driver = new Driver(robot, wiring);
+        ProcessDriver driver = new ProcessDriver(robot, wiring);
         List<Long> pids = pids();
         assertThat(pids).hasSize(3);
         driver.await("the cluster is shown", START, driver::hasWorkspace);

@@ -25,7 +25,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
@@ -54,7 +53,7 @@ class AppLocalClusterIT {
 
     private Path folder;
     private Wiring wiring;
-    private Driver driver;
+    private ProcessDriver driver;
 
     @Start
     void start(Stage stage) throws IOException {
@@ -65,7 +64,7 @@ class AppLocalClusterIT {
 
     @BeforeEach
     void drive(FxRobot robot) {
-        driver = new Driver(robot, wiring);
+        driver = new ProcessDriver(robot, wiring);
     }
 
     @AfterEach
@@ -81,7 +80,7 @@ class AppLocalClusterIT {
                 "three members, one leader",
                 START,
                 () -> driver.count(".member-chip") == 3 && driver.count(".member-chip.leader") == 1);
-        driver.awaitLive(ApiVersion.V3);
+        driver.requireLive(ApiVersion.V3);
         driver.switchTo(ApiVersion.V2);
         driver.await("the members", () -> driver.count(".member-chip") == 3);
         List<String> endpoints = driver.workspace().members().clusterProperty().get().members().stream()
@@ -148,8 +147,7 @@ class AppLocalClusterIT {
 
     /** A connection that was told of one member; it learns of the others by itself. */
     private static Session knowingOnly(String url, BlockingQueue<WatchUpdate> told, BlockingQueue<ClusterView> seen) {
-        return new Session(
-                ClusterAccess.of(List.of(Endpoint.parse(url))), told::add, seen::add, _ -> {}, InstantSource.system());
+        return new Session(ClusterAccess.of(List.of(Endpoint.parse(url))), told::add, seen::add, _ -> {});
     }
 
     private static boolean tellsOfAfter(WatchUpdate update) {

@@ -9,21 +9,11 @@ import io.e3fx.launcher.client.ApiVersion;
 import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
-import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 import javafx.scene.Node;
 import javafx.scene.control.Labeled;
@@ -35,20 +25,17 @@ import javafx.scene.text.Text;
 import javafx.stage.Stage;
 import javafx.stage.Window;
 import org.testfx.api.FxRobot;
-import org.testfx.util.WaitForAsyncUtils;
 
-/** Drives the window as a person would, and looks at the cluster from outside with plain HTTP. */
-final class Driver {
+/** Drives the window as a person would. */
+abstract class Driver {
 
-    private static final Duration DEADLINE = Duration.ofSeconds(20);
+    static final Duration DEADLINE = Duration.ofSeconds(20);
 
     /** A window with more stops than this could not be used with the keyboard. */
     private static final int MOST_TABS = 80;
 
     private final FxRobot robot;
     private final Wiring wiring;
-    private final ToastLog toasts = FxExtension.onFx(ToastLog::new);
-    private final HttpClient http = HttpClient.newHttpClient();
 
     Driver(FxRobot robot, Wiring wiring) {
         this.robot = robot;
@@ -63,21 +50,12 @@ final class Driver {
         return FxExtension.onFx(() -> wiring.window().workspace().isPresent());
     }
 
-    /** Waits until the condition holds on the FX thread. */
-    void await(String what, Callable<Boolean> condition) {
-        await(what, DEADLINE, condition);
-    }
+    /** Fails unless a precondition of an action comes to hold on the FX thread. */
+    abstract void require(String what, Callable<Boolean> condition);
 
-    void await(String what, Duration deadline, Callable<Boolean> condition) {
-        try {
-            WaitForAsyncUtils.waitFor(deadline.toMillis(), TimeUnit.MILLISECONDS, () -> FxExtension.onFx(condition));
-        } catch (TimeoutException e) {
-            throw new AssertionError("not in time: " + what + "; the window shows " + texts(), e);
-        }
-        WaitForAsyncUtils.waitForFxEvents();
-    }
+    abstract void requireLive(ApiVersion api);
 
-    private List<String> texts() {
+    List<String> texts() {
         return FxExtension.onFx(() -> robot.lookup(".text").queryAllAs(Text.class).stream()
                 .filter(Driver::isShown)
                 .map(Text::getText)
@@ -86,14 +64,13 @@ final class Driver {
 
     /** Waits until a control is there and can be used, then clicks it. */
     void click(String query) {
-        await(query + " can be clicked", () -> isUsable(query));
+        require(query + " can be clicked", () -> isUsable(query));
         robot.clickOn(query);
-        WaitForAsyncUtils.waitForFxEvents();
     }
 
     /** Shows a page of the rail, a section of the Cluster page, or a pane of the drawer. */
     void open(String id) {
-        await("a cluster is shown", this::hasWorkspace);
+        require("a cluster is shown", this::hasWorkspace);
         robot.interact(() -> {
             ToolPanes panes = (ToolPanes) workspace().getCenter();
             panes.open(id);
@@ -105,14 +82,11 @@ final class Driver {
     /** Shows this keyspace in the selected tab. */
     void switchTo(ApiVersion api) {
         click("#api-" + api);
-        awaitLive(api);
+        requireLive(api);
     }
 
-    void awaitLive(ApiVersion api) {
-        await(
-                api + " is live",
-                Scenarios.START,
-                () -> hasWorkspace() && workspace().cluster().session().access().api() == api && shows("Live"));
+    boolean isLive(ApiVersion api) {
+        return hasWorkspace() && workspace().cluster().session().access().api() == api && shows("Live");
     }
 
     boolean isUsable(String query) {
@@ -134,11 +108,6 @@ final class Driver {
                         && isShown(node))
                 .tryQuery()
                 .isPresent();
-    }
-
-    /** Whether a toast has contained this text since this driver was created. */
-    boolean showsToast(String text) {
-        return toasts.contains(text);
     }
 
     /** What shows this text: a line of the tree, or any label. */
@@ -178,10 +147,9 @@ final class Driver {
     }
 
     void reveal(Key path) {
-        FxExtension.onFx(() -> {
+        robot.interact(() -> {
             ((ToolPanes) workspace().getCenter()).showKeys();
             workspace().keys().reveal(path);
-            return true;
         });
     }
 
@@ -215,7 +183,6 @@ final class Driver {
     /** Presses keys together, as a person does. */
     void press(KeyCode... keys) {
         robot.push(keys);
-        WaitForAsyncUtils.waitForFxEvents();
     }
 
     /** Types a text where the focus is, be it in a dialog. */
@@ -233,51 +200,13 @@ final class Driver {
 
     /** Goes on with Tab until a control has the focus; everything must be reachable so. */
     void tabTo(String query) {
-        await(query + " can be used", () -> isUsable(query));
+        require(query + " can be used", () -> isUsable(query));
         for (int steps = 0; steps < MOST_TABS && !hasFocus(query); steps++) {
             press(KeyCode.TAB);
         }
         if (!hasFocus(query)) {
             throw new AssertionError("not reached with Tab: " + query);
         }
-    }
-
-    /** Runs the real curl; what it printed. */
-    static String curl(String... arguments) {
-        List<String> command = new ArrayList<>(List.of("curl", "-s", "-S", "-L"));
-        command.addAll(List.of(arguments));
-        try {
-            Process process =
-                    new ProcessBuilder(command).redirectErrorStream(true).start();
-            String printed = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-            process.waitFor();
-            return printed;
-        } catch (IOException e) {
-            throw new java.io.UncheckedIOException(e);
-        } catch (InterruptedException e) {
-            throw new IllegalStateException(e);
-        }
-    }
-
-    static boolean isCurlInstalled() {
-        return Stream.of(System.getenv().getOrDefault("PATH", "").split(java.io.File.pathSeparator))
-                .anyMatch(folder -> Files.isExecutable(Path.of(folder, "curl")));
-    }
-
-    String get(String url) {
-        return send(HttpRequest.newBuilder(URI.create(url)).build());
-    }
-
-    String put(String url, String value) {
-        return send(HttpRequest.newBuilder(URI.create(url))
-                .header("Content-Type", "application/x-www-form-urlencoded")
-                .PUT(HttpRequest.BodyPublishers.ofString(
-                        "value=" + java.net.URLEncoder.encode(value, StandardCharsets.UTF_8)))
-                .build());
-    }
-
-    String delete(String url) {
-        return send(HttpRequest.newBuilder(URI.create(url)).DELETE().build());
     }
 
     /** Ends the application as its window's close button does, and waits for the end of what it started. */
@@ -288,21 +217,13 @@ final class Driver {
             List.copyOf(Window.getWindows()).reversed().forEach(Window::hide);
             return true;
         });
+        whileClosing();
         if (!closed.await(DEADLINE.toSeconds(), TimeUnit.SECONDS)) {
             throw new AssertionError("the application did not end");
         }
-        http.close();
     }
 
-    private String send(HttpRequest request) {
-        try {
-            return http.send(request, HttpResponse.BodyHandlers.ofString()).body();
-        } catch (IOException e) {
-            throw new java.io.UncheckedIOException(e);
-        } catch (InterruptedException e) {
-            throw new IllegalStateException(e);
-        }
-    }
+    void whileClosing() {}
 
     static boolean isShown(Node node) {
         for (Node above = node; above != null; above = above.getParent()) {

@@ -39,7 +39,7 @@ class ExchangeScenariosIT {
 
     private Path folder;
     private Wiring wiring;
-    private Driver driver;
+    private ProcessDriver driver;
     private OneMember member;
     private V3Curl keys;
 
@@ -52,7 +52,7 @@ class ExchangeScenariosIT {
 
     @BeforeEach
     void drive(FxRobot robot) throws Exception {
-        driver = new Driver(robot, wiring);
+        driver = new ProcessDriver(robot, wiring);
         member = OneMember.ofOurs(folder.resolve("member")).awaitServing();
         keys = new V3Curl(member.url(), List.of());
     }
@@ -161,7 +161,7 @@ class ExchangeScenariosIT {
         keys.put("/app/a", "1");
         try (OneMember other = OneMember.ofOurs(folder.resolve("other")).awaitServing()) {
             driver.robot().interact(() -> wiring.window().openRemote(Endpoint.parseList(other.url())));
-            driver.awaitLive(ApiVersion.V2);
+            driver.requireLive(ApiVersion.V2);
             openPage(ApiVersion.V3);
             driver.await("the directory", () -> driver.isInTree("/app"));
             driver.reveal("/app");
@@ -201,6 +201,6 @@ class ExchangeScenariosIT {
         ClusterAccess access =
                 ClusterAccess.of(Endpoint.parseList(member.url())).with(api);
         driver.robot().interact(() -> wiring.window().openRemote(access));
-        driver.await("live", Scenarios.START, () -> driver.shows("Live"));
+        driver.await("live", ProcessDriver.START, () -> driver.shows("Live"));
     }
 }

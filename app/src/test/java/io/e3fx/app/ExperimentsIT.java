@@ -66,7 +66,7 @@ class ExperimentsIT {
     private static KnownCluster known;
 
     private Wiring wiring;
-    private Driver driver;
+    private ProcessDriver driver;
     private ExperimentsViewModel model;
 
     @BeforeAll
@@ -90,10 +90,10 @@ class ExperimentsIT {
 
     @BeforeEach
     void connect(FxRobot robot) {
-        driver = new Driver(robot, wiring);
+        driver = new ProcessDriver(robot, wiring);
         driver.click("#start-local");
         driver.click("#attach-local");
-        driver.awaitLive(ApiVersion.V3);
+        driver.requireLive(ApiVersion.V3);
         model = driver.workspace().cluster().experiments().orElseThrow();
         robot.interact(() -> driver.workspace().run(ExperimentsTool.OPEN));
     }

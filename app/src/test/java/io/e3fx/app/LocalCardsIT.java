@@ -39,7 +39,7 @@ class LocalCardsIT {
     Path home;
 
     private Wiring wiring;
-    private Driver driver;
+    private ProcessDriver driver;
 
     @Start
     void start(Stage stage) {
@@ -49,7 +49,7 @@ class LocalCardsIT {
 
     @BeforeEach
     void drive(FxRobot robot) {
-        driver = new Driver(robot, wiring);
+        driver = new ProcessDriver(robot, wiring);
     }
 
     @AfterEach

@@ -25,7 +25,6 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
@@ -56,7 +55,7 @@ class LocalFaultsIT {
 
     private Path folder;
     private Wiring wiring;
-    private Driver driver;
+    private ProcessDriver driver;
     private List<String> urls;
 
     @Start
@@ -79,9 +78,9 @@ class LocalFaultsIT {
 
     @BeforeEach
     void startCluster(FxRobot robot) {
-        driver = new Driver(robot, wiring);
+        driver = new ProcessDriver(robot, wiring);
         driver.click("#start-local");
-        driver.awaitLive(ApiVersion.V3);
+        driver.requireLive(ApiVersion.V3);
         driver.switchTo(ApiVersion.V2);
         driver.await("a leader", START, () -> driver.count(".member-chip.leader") == 1);
         driver.await("live", START, () -> driver.shows("Live"));
@@ -212,8 +211,7 @@ class LocalFaultsIT {
     /** A connection to one member at an address that it does not advertise. */
     private Session byName(Endpoint member, BlockingQueue<WatchUpdate> told) {
         Endpoint named = Endpoint.parse("http://localhost:" + member.uri().getPort());
-        Session session =
-                new Session(ClusterAccess.of(List.of(named)), told::add, _ -> {}, _ -> {}, InstantSource.system());
+        Session session = new Session(ClusterAccess.of(List.of(named)), told::add, _ -> {}, _ -> {});
         session.start();
         driver.await("live", () -> told.stream().anyMatch(WatchUpdate.Live.class::isInstance));
         return session;

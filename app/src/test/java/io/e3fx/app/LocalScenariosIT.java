@@ -19,13 +19,13 @@ class LocalScenariosIT extends Scenarios {
     }
 
     @Override
-    String begin(Driver driver) {
+    String begin(ProcessDriver driver) {
         driver.click("#start-local");
         return started(driver);
     }
 
     @Override
-    String beginByKeyboard(Driver driver) {
+    String beginByKeyboard(ProcessDriver driver) {
         driver.tabTo("#start-local");
         driver.press(KeyCode.SPACE);
         return started(driver);
@@ -36,7 +36,7 @@ class LocalScenariosIT extends Scenarios {
         return OneMember.ofOurs(folder, advertisedPort);
     }
 
-    private static String started(Driver driver) {
+    private static String started(ProcessDriver driver) {
         driver.await("the cluster is shown", START, driver::hasWorkspace);
         driver.await(
                 "three members, one leader",

@@ -53,7 +53,7 @@ class NoQuorumIT extends V3Window {
                         .failure())
                 .contains(new ConnectionFinding.NoQuorum());
 
-        driver.await("the mark", Scenarios.START, () -> driver.showsPartly("at revision 2, and may be stale"));
+        driver.await("the mark", ProcessDriver.START, () -> driver.showsPartly("at revision 2, and may be stale"));
         driver.reveal("/app/who");
         driver.await("the value", () -> driver.value().equals("old"));
         driver.robot().interact(() -> driver.workspace().run(AppCommand.DELETE));
@@ -65,7 +65,7 @@ class NoQuorumIT extends V3Window {
 
         Process second = startSecond(peer, added);
         try {
-            driver.await("live", Scenarios.START, () -> driver.shows("Live"));
+            driver.await("live", ProcessDriver.START, () -> driver.shows("Live"));
             put("/app/who", "new");
             put("/other/key", "1");
             driver.await("the change", () -> driver.value().equals("new"));

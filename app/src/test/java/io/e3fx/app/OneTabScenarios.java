@@ -26,7 +26,7 @@ abstract class OneTabScenarios extends V3Window {
     @Test
     void anEmptyClusterOpensOnV3AndShowsKeysOfBothApisAsTheyAreWritten() {
         connectByAddress();
-        driver.awaitLive(ApiVersion.V3);
+        driver.requireLive(ApiVersion.V3);
         driver.await("both are empty", () -> showsCounts(0, 0) && driver.shows("No keys yet"));
 
         putV2("/foo", "of v2");
@@ -34,7 +34,7 @@ abstract class OneTabScenarios extends V3Window {
         assertThat(FxExtension.onFx(() -> driver.shows("No keys yet"))).isFalse();
         assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
         driver.click("#show-other-api");
-        driver.awaitLive(ApiVersion.V2);
+        driver.requireLive(ApiVersion.V2);
         driver.await("its row", () -> driver.isInTree("/foo"));
 
         put("foo", "of v3");
@@ -50,7 +50,7 @@ abstract class OneTabScenarios extends V3Window {
         put("/k", "3");
         putV2("/k", "2");
         connectByAddress();
-        driver.awaitLive(ApiVersion.V3);
+        driver.requireLive(ApiVersion.V3);
         edit("3", "saved in v3");
         driver.click("#save");
         driver.await("saved", () -> get("/k").equals("saved in v3"));
@@ -72,7 +72,7 @@ abstract class OneTabScenarios extends V3Window {
     void aClusterWithOnlyV2KeysOpensOnV2() {
         putV2("/old", "1");
         connectByAddress();
-        driver.awaitLive(ApiVersion.V2);
+        driver.requireLive(ApiVersion.V2);
         driver.await("the counts", () -> showsCounts(0, 1));
         assertThat(menuItems()).contains("New directory\u2026");
     }
@@ -83,16 +83,16 @@ abstract class OneTabScenarios extends V3Window {
         connectByAddress();
         driver.switchTo(ApiVersion.V2);
         restart(() -> {});
-        driver.awaitLive(ApiVersion.V2);
+        driver.requireLive(ApiVersion.V2);
 
         driver.click(".clusters .tab-close-button");
         driver.await("closed", () -> !driver.hasWorkspace());
         connectByAddress();
-        driver.awaitLive(ApiVersion.V2);
+        driver.requireLive(ApiVersion.V2);
 
         driver.switchTo(ApiVersion.V3);
         restart(() -> {});
-        driver.awaitLive(ApiVersion.V3);
+        driver.requireLive(ApiVersion.V3);
     }
 
     @Test
@@ -110,7 +110,7 @@ abstract class OneTabScenarios extends V3Window {
                  "open":[{"name":"Orders","api":"v2","addresses":"URL"},{"name":"Orders","api":"v3","addresses":"URL"}]}
                 """.replace("ID", id).replace("URL", member.url())));
 
-        driver.awaitLive(ApiVersion.V3);
+        driver.requireLive(ApiVersion.V3);
         driver.await("the open v3 key", () -> driver.value().equals("3"));
         driver.await(
                 "v2 is watched in the background",
@@ -119,7 +119,7 @@ abstract class OneTabScenarios extends V3Window {
                                 .anyMatch(node -> !node.isDirectory()));
         putV2("/two", "changed");
         driver.click("#notice");
-        driver.awaitLive(ApiVersion.V2);
+        driver.requireLive(ApiVersion.V2);
         driver.await("the open v2 key", () -> driver.value().equals("changed"));
         assertThat(tabs()).containsExactly("Home", "Orders");
     }
@@ -182,7 +182,7 @@ abstract class OneTabScenarios extends V3Window {
                         .queryTextInputControl()
                         .setText(member.url()));
         driver.click("#connect");
-        driver.await("the tab", Scenarios.START, driver::hasWorkspace);
+        driver.await("the tab", ProcessDriver.START, driver::hasWorkspace);
     }
 
     private void edit(String value, String draft) {

@@ -30,16 +30,16 @@ class OurSecuredScenariosIT extends SecuredScenarios {
     @Test
     void aRoleOfTheV2ApiLimitsItsUserToo() throws Exception {
         start(Optional.empty());
-        Driver.curl("-XPUT", url() + "/v2/keys/team/greeting", "-d", "value=hello");
-        Driver.curl("-XPUT", url() + "/v2/keys/other/secret", "-d", "value=hidden");
+        ProcessDriver.curl("-XPUT", url() + "/v2/keys/team/greeting", "-d", "value=hello");
+        ProcessDriver.curl("-XPUT", url() + "/v2/keys/other/secret", "-d", "value=hidden");
         limitAUserOf(ApiVersion.V2);
     }
 
     @Test
     void aWrongPasswordOfTheV2ApiIsAskedFor() throws Exception {
         start(Optional.empty());
-        Driver.curl("-XPUT", url() + "/v2/auth/users/root", "-d", "{\"user\":\"root\",\"password\":\"s3cret\"}");
-        Driver.curl("-XPUT", url() + "/v2/auth/enable");
+        ProcessDriver.curl("-XPUT", url() + "/v2/auth/users/root", "-d", "{\"user\":\"root\",\"password\":\"s3cret\"}");
+        ProcessDriver.curl("-XPUT", url() + "/v2/auth/enable");
         signInWhenPrompted(
                 ClusterAccess.of(Endpoint.parseList(url())).as(new Credentials("root", "wrong"), Accounts.UNKNOWN),
                 "Permission denied. Live updates are paused.");

@@ -23,8 +23,8 @@ class OurV3LeaseScenariosIT extends V3LeaseScenarios {
     @Test
     void whatEndsSoonInTheV2ApiIsExtendedOrKept() {
         String keys = member.url() + "/v2/keys/session/";
-        Driver.curl("-XPUT", keys + "900", "-d", "value=1", "-d", "ttl=900");
-        Driver.curl("-XPUT", keys + "300", "-d", "value=1", "-d", "ttl=300");
+        ProcessDriver.curl("-XPUT", keys + "900", "-d", "value=1", "-d", "ttl=900");
+        ProcessDriver.curl("-XPUT", keys + "300", "-d", "value=1", "-d", "ttl=300");
         openPage(ApiVersion.V2);
         extendAndKeepWhatEnds(() -> {});
     }

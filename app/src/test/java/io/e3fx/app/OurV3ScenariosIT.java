@@ -28,8 +28,8 @@ class OurV3ScenariosIT extends V3Scenarios {
     @Test
     void theKeysOfTheV2ApiAreCopiedIntoTheOtherStoreWithTheirTimes() {
         String keys = member.url() + "/v2/keys";
-        Driver.curl("-XPUT", keys + "/old/a", "-d", "value=1");
-        Driver.curl("-XPUT", keys + "/old/in/b", "-d", "value=2", "-d", "ttl=500");
+        ProcessDriver.curl("-XPUT", keys + "/old/a", "-d", "value=1");
+        ProcessDriver.curl("-XPUT", keys + "/old/in/b", "-d", "value=2", "-d", "ttl=500");
         openPage(ApiVersion.V2);
         driver.await("the directory", () -> driver.shows("/old") && driver.isUsable("#api-v3"));
         driver.robot().interact(() -> driver.workspace().run(AppCommand.COPY_TO_OTHER_API));
@@ -50,13 +50,13 @@ class OurV3ScenariosIT extends V3Scenarios {
     void eventsOfTheV2ApiAreListedAsTheyHappen() {
         String keys = member.url() + "/v2/keys";
         openPage(ApiVersion.V2);
-        Driver.curl("-XPUT", keys + "/d/short", "-d", "value=1", "-d", "ttl=1");
+        ProcessDriver.curl("-XPUT", keys + "/d/short", "-d", "value=1", "-d", "ttl=1");
         driver.await("the directory", () -> driver.shows("/d"));
         driver.robot().interact(() -> driver.workspace().run(EventsTool.OPEN));
         driver.await("its end", () -> events().equals(List.of("EXPIRED /d/short", "CREATED /d/short")));
         driver.await("since when", () -> driver.showsPartly("The v2 API does not provide earlier events"));
         driver.click("#events-watch");
-        Driver.curl("-XDELETE", keys + "/d?recursive=true");
+        ProcessDriver.curl("-XDELETE", keys + "/d?recursive=true");
         driver.await("the directory's end", () -> events().getFirst().equals("DELETED /d"));
         driver.await("it is told", () -> driver.showsPartly("Another client deleted /d"));
     }

@@ -69,7 +69,7 @@ class Pictures {
 
     private Stage stage;
     private Wiring wiring;
-    private Driver driver;
+    private ProcessDriver driver;
     private Screenshots screenshots;
     private String url = "";
 
@@ -92,7 +92,7 @@ class Pictures {
 
     @BeforeEach
     void drive(FxRobot robot) {
-        driver = new Driver(robot, wiring);
+        driver = new ProcessDriver(robot, wiring);
         screenshots = new Screenshots(robot, wiring);
     }
 

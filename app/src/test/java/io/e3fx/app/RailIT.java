@@ -115,7 +115,7 @@ class RailIT extends V3Window {
         driver.robot()
                 .interact(() -> wiring.window()
                         .showAgain(driver.workspace().cluster().session().access(), AccountsTool.OPEN));
-        driver.awaitLive(ApiVersion.V3);
+        driver.requireLive(ApiVersion.V3);
         driver.open("changes");
         assertThat(FxExtension.onFx(() -> bounds(".details").getWidth())).isCloseTo(before, within(3.0));
     }

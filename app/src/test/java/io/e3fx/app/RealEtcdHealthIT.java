@@ -42,14 +42,14 @@ class RealEtcdHealthIT extends V3Window {
         put("/kept", "yes");
         connect();
         driver.open("overview");
-        driver.await("the quota is read", Scenarios.START, () -> driver.shows("Healthy"));
+        driver.await("the quota is read", ProcessDriver.START, () -> driver.shows("Healthy"));
         driver.open("keys");
         fill();
         driver.await("the status line", () -> driver.shows("Live \u00b7 " + ALARM));
         assertThat(driver.count("#health-banners .banner")).isEqualTo(1);
 
         reclaim();
-        driver.await("it stops", Scenarios.START, () -> driver.showsPartly("Still over quota"));
+        driver.await("it stops", ProcessDriver.START, () -> driver.showsPartly("Still over quota"));
         assertThat(etcdctl("alarm", "list")).contains("NOSPACE");
 
         etcdctl("del", "--prefix", "/big/");
@@ -74,7 +74,7 @@ class RealEtcdHealthIT extends V3Window {
                         .setText("production"));
         driver.click("#dialog-action");
 
-        driver.await("it is disarmed", Scenarios.START, () -> driver.showsPartly("NOSPACE is disarmed."));
+        driver.await("it is disarmed", ProcessDriver.START, () -> driver.showsPartly("NOSPACE is disarmed."));
         driver.await("the banner goes", () -> driver.shows("Live") && !driver.shows(ALARM));
         assertThat(etcdctl("alarm", "list")).isBlank();
         etcdctl("put", "/new", "accepted");
@@ -102,9 +102,9 @@ class RealEtcdHealthIT extends V3Window {
                         .formatted(
                                 Bytes.of("/big/" + i).base64(), Bytes.of(VALUE).base64()))
                 .collect(Collectors.joining(","));
-        assertThat(Driver.curl(member.url() + "/v3/kv/txn", "-d", "{\"success\":[" + puts + "]}"))
+        assertThat(ProcessDriver.curl(member.url() + "/v3/kv/txn", "-d", "{\"success\":[" + puts + "]}"))
                 .contains("succeeded");
-        assertThat(Driver.curl(member.url() + "/v3/kv/put", "-d", "{\"key\":\"YQ==\"}"))
+        assertThat(ProcessDriver.curl(member.url() + "/v3/kv/put", "-d", "{\"key\":\"YQ==\"}"))
                 .contains("space exceeded");
         driver.await("the banner", () -> driver.shows(ALARM));
     }

@@ -37,7 +37,7 @@ class RealEtcdIT {
     private static RealEtcd etcd;
 
     private Wiring wiring;
-    private Driver driver;
+    private ProcessDriver driver;
 
     @BeforeAll
     static void startEtcd() throws IOException {
@@ -60,7 +60,7 @@ class RealEtcdIT {
 
     @BeforeEach
     void attach(FxRobot robot) {
-        driver = new Driver(robot, wiring);
+        driver = new ProcessDriver(robot, wiring);
         robot.interact(() -> wiring.window().openRemote(List.of(Endpoint.parse(etcd.url()))));
         driver.await("live", () -> driver.shows("Live"));
         driver.await("a leader", () -> driver.count(".member-chip.leader") == 1);

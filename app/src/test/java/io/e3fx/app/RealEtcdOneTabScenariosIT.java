@@ -31,7 +31,7 @@ class RealEtcdOneTabScenariosIT extends OneTabScenarios {
         put("/k", "3");
         openPage(ApiVersion.V2);
 
-        driver.awaitLive(ApiVersion.V3);
+        driver.requireLive(ApiVersion.V3);
         driver.await("the key", () -> driver.isInTree("/k"));
         assertThat(driver.count("#api-v2")).isZero();
         assertThat(menuItems()).doesNotContain("Copy to the other API\u2026");

@@ -12,7 +12,6 @@ import io.e3fx.launcher.client.Endpoint;
 import io.e3fx.launcher.client.tls.TlsFiles;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.time.InstantSource;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -43,8 +42,7 @@ class RealEtcdProbesIT {
                                 .with(ApiVersion.V3),
                         _ -> {},
                         polls::add,
-                        _ -> {},
-                        InstantSource.system())) {
+                        _ -> {})) {
             session.start();
             Optional<MemberFacts> facts = Optional.empty();
             while (facts.isEmpty()) {

@@ -35,7 +35,7 @@ class RealEtcdScenariosIT extends Scenarios {
     }
 
     @Override
-    String begin(Driver driver) throws Exception {
+    String begin(ProcessDriver driver) throws Exception {
         run();
         driver.click("#address");
         driver.type(etcd.url());
@@ -44,7 +44,7 @@ class RealEtcdScenariosIT extends Scenarios {
     }
 
     @Override
-    String beginByKeyboard(Driver driver) throws Exception {
+    String beginByKeyboard(ProcessDriver driver) throws Exception {
         run();
         driver.press(KeyCode.SHORTCUT, KeyCode.O);
         driver.await("the address", () -> driver.hasFocus("#address"));
@@ -62,7 +62,7 @@ class RealEtcdScenariosIT extends Scenarios {
         etcd = OneMember.ofEtcd(folder.resolve("etcd")).awaitServing();
     }
 
-    private String attached(Driver driver) {
+    private String attached(ProcessDriver driver) {
         driver.await("the cluster is shown", START, driver::hasWorkspace);
         driver.await("live", START, () -> driver.shows("Live"));
         driver.await("a leader", START, () -> driver.count(".member-chip.leader") == 1);

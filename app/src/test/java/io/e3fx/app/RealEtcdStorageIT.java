@@ -40,7 +40,7 @@ class RealEtcdStorageIT extends V3Window {
         driver.press(KeyCode.SHORTCUT, KeyCode.DIGIT5);
         driver.await("no scan yet", () -> driver.shows("Storage usage"));
         driver.click("#storage-scan");
-        driver.await("the result", Scenarios.START, () -> driver.showsPartly("Keys and values total 63 KiB"));
+        driver.await("the result", ProcessDriver.START, () -> driver.showsPartly("Keys and values total 63 KiB"));
         assertThat(driver.showsPartly("of the 976 KiB quota")).isTrue();
         assertThat(driver.showsPartly("History and overhead (estimate)")).isTrue();
         assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
@@ -83,7 +83,7 @@ class RealEtcdStorageIT extends V3Window {
         Path backup = folder.resolve("backup.db");
         Etcdctl.run(List.of("--endpoints=" + member.url(), "snapshot", "save", backup.toString()));
         driver.robot().interact(() -> wiring.window().openSnapshot(backup));
-        driver.await("the snapshot", Scenarios.START, () -> driver.shows("Snapshot, read-only"));
+        driver.await("the snapshot", ProcessDriver.START, () -> driver.shows("Snapshot, read-only"));
 
         driver.click("#page-storage");
 

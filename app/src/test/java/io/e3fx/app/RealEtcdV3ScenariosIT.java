@@ -53,8 +53,8 @@ class RealEtcdV3ScenariosIT extends V3Scenarios {
 
         member.restore(snapshot);
 
-        driver.await("the notice", Scenarios.START, () -> driver.showsPartly("rolled back from revision 4 to 2"));
-        driver.await("reloaded", Scenarios.START, () -> driver.shows("Live") && driver.isInTree("/k"));
+        driver.await("the notice", ProcessDriver.START, () -> driver.showsPartly("rolled back from revision 4 to 2"));
+        driver.await("reloaded", ProcessDriver.START, () -> driver.shows("Live") && driver.isInTree("/k"));
         assertThat(driver.isInTree("/later")).isFalse();
         // It gets revision 3, as the save before the restore did.
         etcdctl("put", "/k", "theirs");

@@ -47,13 +47,13 @@ abstract class Scenarios {
 
     Path folder;
     private Wiring wiring;
-    private Driver driver;
+    private ProcessDriver driver;
 
     /** With the mouse, from the first page to a cluster that is followed; the URL of a member. */
-    abstract String begin(Driver driver) throws Exception;
+    abstract String begin(ProcessDriver driver) throws Exception;
 
     /** The same with the keyboard alone. */
-    abstract String beginByKeyboard(Driver driver) throws Exception;
+    abstract String beginByKeyboard(ProcessDriver driver) throws Exception;
 
     /** A cluster of one member that tells clients this port. */
     abstract OneMember member(Path folder, int advertisedPort) throws IOException;
@@ -67,7 +67,7 @@ abstract class Scenarios {
 
     @BeforeEach
     void drive(FxRobot robot) {
-        driver = new Driver(robot, wiring);
+        driver = new ProcessDriver(robot, wiring);
     }
 
     @AfterEach
@@ -77,17 +77,17 @@ abstract class Scenarios {
 
     @Test
     void afterTheFirstStartKeysAreSeenAndChangedWithCurlAndTheTreeFollows() throws Exception {
-        assumeTrue(Driver.isCurlInstalled(), "curl is not installed");
+        assumeTrue(ProcessDriver.isCurlInstalled(), "curl is not installed");
         String keys = begin(driver) + "/v2/keys";
-        driver.awaitLive(ApiVersion.V3);
+        driver.requireLive(ApiVersion.V3);
         driver.switchTo(ApiVersion.V2);
 
-        Driver.curl("-XPUT", keys + "/app/greeting", "-d", "value=hello");
+        ProcessDriver.curl("-XPUT", keys + "/app/greeting", "-d", "value=hello");
         driver.await("the tree shows the directory", () -> shownInTree("app"));
         driver.reveal("/app/greeting");
         driver.await("the value", () -> value().equals("hello"));
 
-        Driver.curl("-XPUT", keys + "/app/greeting", "-d", "value=good morning");
+        ProcessDriver.curl("-XPUT", keys + "/app/greeting", "-d", "value=good morning");
         driver.await("the new value", () -> value().equals("good morning"));
 
         driver.click("#edit");
@@ -96,43 +96,44 @@ abstract class Scenarios {
         driver.click("#save");
         driver.await(
                 "curl sees what was saved",
-                () -> Driver.curl(keys + "/app/greeting").contains("\"value\":\"good evening\""));
+                () -> ProcessDriver.curl(keys + "/app/greeting").contains("\"value\":\"good evening\""));
 
-        Driver.curl("-XPUT", keys + "/app/greeting", "-d", "value=theirs");
+        ProcessDriver.curl("-XPUT", keys + "/app/greeting", "-d", "value=theirs");
         driver.await("their value", () -> value().equals("theirs"));
         driver.robot().interact(() -> driver.workspace().run(ChangesTool.UNDO));
         driver.click("#toast-action");
         driver.await("both are shown", () -> driver.isUsable("#difference"));
         assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
         driver.press(KeyCode.ESCAPE);
-        assertThat(Driver.curl(keys + "/app/greeting")).contains("\"value\":\"theirs\"");
+        assertThat(ProcessDriver.curl(keys + "/app/greeting")).contains("\"value\":\"theirs\"");
 
         driver.click("#delete");
         driver.click("#dialog-action");
         driver.await(
                 "curl does not see it any more",
-                () -> Driver.curl(keys + "/app/greeting").contains("\"errorCode\":100"));
+                () -> ProcessDriver.curl(keys + "/app/greeting").contains("\"errorCode\":100"));
         driver.click("#toast-action");
         driver.await(
-                "it is brought back", () -> Driver.curl(keys + "/app/greeting").contains("\"value\":\"theirs\""));
+                "it is brought back",
+                () -> ProcessDriver.curl(keys + "/app/greeting").contains("\"value\":\"theirs\""));
         driver.reveal("/app/greeting");
 
-        Driver.curl("-XPUT", keys + "/app/second", "-d", "value=2");
+        ProcessDriver.curl("-XPUT", keys + "/app/second", "-d", "value=2");
         driver.await("a key beside it", () -> driver.shows("second"));
-        Driver.curl("-XDELETE", keys + "/app?recursive=true");
+        ProcessDriver.curl("-XDELETE", keys + "/app?recursive=true");
         driver.await("the directory is gone", () -> !shownInTree("app"));
         driver.await("so is the key", () -> driver.shows("No longer exists"));
     }
 
     @Test
     void everythingOfTheFirstStartIsDoneWithTheKeyboardAlone() throws Exception {
-        assumeTrue(Driver.isCurlInstalled(), "curl is not installed");
+        assumeTrue(ProcessDriver.isCurlInstalled(), "curl is not installed");
         String keys = beginByKeyboard(driver) + "/v2/keys";
         driver.tabTo("#api-v2");
         driver.press(KeyCode.SPACE);
-        driver.awaitLive(ApiVersion.V2);
+        driver.requireLive(ApiVersion.V2);
 
-        Driver.curl("-XPUT", keys + "/app/greeting", "-d", "value=hello");
+        ProcessDriver.curl("-XPUT", keys + "/app/greeting", "-d", "value=hello");
         driver.await("the tree shows the directory", () -> shownInTree("app"));
         driver.press(KeyCode.ALT, KeyCode.DIGIT1);
         driver.await("the tree has the focus", () -> driver.hasFocus("#key-tree"));
@@ -151,7 +152,7 @@ abstract class Scenarios {
         driver.press(KeyCode.SHORTCUT, KeyCode.S);
         driver.await(
                 "curl sees what was saved",
-                () -> Driver.curl(keys + "/app/greeting").contains("\"value\":\"good evening\""));
+                () -> ProcessDriver.curl(keys + "/app/greeting").contains("\"value\":\"good evening\""));
 
         driver.press(KeyCode.ALT, KeyCode.DIGIT1);
         driver.press(KeyCode.SHORTCUT, KeyCode.N);
@@ -162,7 +163,8 @@ abstract class Scenarios {
         driver.type("2");
         driver.press(KeyCode.SHORTCUT, KeyCode.ENTER);
         driver.await(
-                "curl sees the new key", () -> Driver.curl(keys + "/app/second").contains("\"value\":\"2\""));
+                "curl sees the new key",
+                () -> ProcessDriver.curl(keys + "/app/second").contains("\"value\":\"2\""));
         driver.await("it is chosen", () -> isChosen("/app/second"));
 
         driver.press(KeyCode.ALT, KeyCode.DIGIT1);
@@ -172,8 +174,8 @@ abstract class Scenarios {
         driver.press(KeyCode.SPACE);
         driver.await(
                 "curl does not see it any more",
-                () -> Driver.curl(keys + "/app/second").contains("\"errorCode\":100"));
-        Driver.curl("-XDELETE", keys + "/app?recursive=true");
+                () -> ProcessDriver.curl(keys + "/app/second").contains("\"errorCode\":100"));
+        ProcessDriver.curl("-XDELETE", keys + "/app?recursive=true");
         driver.await("the directory is gone", () -> !shownInTree("app"));
     }
 

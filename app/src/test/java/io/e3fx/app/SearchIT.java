@@ -65,7 +65,7 @@ class SearchIT {
     static Path home;
 
     private Wiring wiring;
-    private Driver driver;
+    private ProcessDriver driver;
     private OneMember member;
     private CuttableProxy proxy;
 
@@ -77,7 +77,7 @@ class SearchIT {
 
     @BeforeEach
     void drive(FxRobot robot) throws Exception {
-        driver = new Driver(robot, wiring);
+        driver = new ProcessDriver(robot, wiring);
         proxy = new CuttableProxy();
         member = OneMember.ofOursWithHeap(Files.createTempDirectory(home, "member"), HEAP_MIB, proxy.port())
                 .awaitServing();
@@ -116,7 +116,7 @@ class SearchIT {
         int all = DIRECTORIES * keys;
         ClusterAccess access = ClusterAccess.of(Endpoint.parseList(proxy.url())).with(api);
         driver.robot().interact(() -> wiring.window().openRemote(access));
-        driver.await("live", Scenarios.START, () -> driver.shows("Live"));
+        driver.await("live", ProcessDriver.START, () -> driver.shows("Live"));
         driver.await("the directories", () -> driver.isInTree("/d0999"));
 
         driver.robot().interact(() -> driver.workspace().run(SearchTool.OPEN));

@@ -43,7 +43,7 @@ abstract class SecuredScenarios {
 
     private Path folder;
     private Wiring wiring;
-    private Driver driver;
+    private ProcessDriver driver;
     private final List<String> curlOptions = new ArrayList<>();
     private Optional<OneMember> member = Optional.empty();
 
@@ -59,7 +59,7 @@ abstract class SecuredScenarios {
 
     @BeforeEach
     void drive(FxRobot robot) {
-        driver = new Driver(robot, wiring);
+        driver = new ProcessDriver(robot, wiring);
     }
 
     @AfterEach
@@ -82,7 +82,7 @@ abstract class SecuredScenarios {
         showDialog();
         enter(certificates);
         driver.press(KeyCode.ENTER);
-        driver.await("live", Scenarios.START, () -> driver.shows("Live"));
+        driver.await("live", ProcessDriver.START, () -> driver.shows("Live"));
         driver.await("the mark", () -> driver.count("#lift-guard") == 1);
         driver.reveal("/registry/pods/default/web");
         driver.await("the value", () -> driver.value().equals("a pod"));
@@ -102,9 +102,9 @@ abstract class SecuredScenarios {
         enter(certificates);
         enter("#connection-name", "orders");
         driver.press(KeyCode.ENTER);
-        driver.await("live", Scenarios.START, () -> driver.shows("Live"));
+        driver.await("live", ProcessDriver.START, () -> driver.shows("Live"));
         restart();
-        driver.await("it is open again", Scenarios.START, () -> driver.shows("Live"));
+        driver.await("it is open again", ProcessDriver.START, () -> driver.shows("Live"));
         for (int tabs = 0; tabs < 5 && driver.hasWorkspace(); tabs++) {
             driver.press(KeyCode.SHORTCUT, KeyCode.W);
         }
@@ -112,7 +112,7 @@ abstract class SecuredScenarios {
         restart();
         assertThat(driver.hasWorkspace()).isFalse();
         driver.click("#connection-orders");
-        driver.await("live by the list", Scenarios.START, () -> driver.shows("Live"));
+        driver.await("live by the list", ProcessDriver.START, () -> driver.shows("Live"));
     }
 
     /** Ends the window and starts another one with what the first has left. */
@@ -125,7 +125,7 @@ abstract class SecuredScenarios {
                     new Stage(), left, Wiring.settingsFile(left).load().settings());
             wiring.window().show();
         });
-        driver = new Driver(robot, wiring);
+        driver = new ProcessDriver(robot, wiring);
     }
 
     private void enter(Certificates certificates) {
@@ -141,7 +141,7 @@ abstract class SecuredScenarios {
         enter("#connect-user", "team");
         enter("#connect-password", "s3cret");
         driver.press(KeyCode.ENTER);
-        driver.await("live", Scenarios.START, () -> driver.shows("Live"));
+        driver.await("live", ProcessDriver.START, () -> driver.shows("Live"));
         driver.reveal("/team/greeting");
         driver.await("the value", () -> driver.value().equals("hello"));
         assertThat(driver.isInTree("/other")).isFalse();
@@ -174,7 +174,7 @@ abstract class SecuredScenarios {
         driver.type("s3cret");
         driver.click("#dialog-action");
 
-        driver.await("live", Scenarios.START, () -> driver.shows("Live"));
+        driver.await("live", ProcessDriver.START, () -> driver.shows("Live"));
     }
 
     @Test
@@ -185,7 +185,7 @@ abstract class SecuredScenarios {
         driver.robot()
                 .interact(() ->
                         wiring.window().openRemote(access.as(new Credentials("team", "s3cret"), Accounts.UNKNOWN)));
-        driver.await("live", Scenarios.START, () -> driver.shows("Live"));
+        driver.await("live", ProcessDriver.START, () -> driver.shows("Live"));
 
         driver.reveal("/other/secret");
         driver.await("the value", () -> driver.value().equals("hidden"));
@@ -244,7 +244,7 @@ abstract class SecuredScenarios {
     final void limitAUserOf(ApiVersion api) {
         ClusterAccess access = ClusterAccess.of(Endpoint.parseList(url())).with(api);
         driver.robot().interact(() -> wiring.window().openRemote(access));
-        driver.await("live", Scenarios.START, () -> driver.shows("Live"));
+        driver.await("live", ProcessDriver.START, () -> driver.shows("Live"));
         driver.robot().interact(() -> driver.workspace().run(AccountsTool.OPEN));
         driver.click("#accounts-ADD_ROLE");
         driver.await("the dialog", () -> driver.hasFocus("#accounts-name"));
@@ -272,7 +272,7 @@ abstract class SecuredScenarios {
         enter("#accounts-again", "r00t");
         driver.click("#dialog-action");
         driver.await("signed in anew", () -> driver.showsPartly("You are signed in as root"));
-        driver.await("live again", Scenarios.START, () -> driver.shows("Live"));
+        driver.await("live again", ProcessDriver.START, () -> driver.shows("Live"));
         driver.await("all keys", () -> driver.isInTree("/other"));
 
         driver.robot().clickOn("ann");
@@ -292,7 +292,7 @@ abstract class SecuredScenarios {
                         .orElseThrow()
                         .user()
                         .equals(Optional.of("ann")));
-        driver.await("live", Scenarios.START, () -> driver.shows("Live"));
+        driver.await("live", ProcessDriver.START, () -> driver.shows("Live"));
         driver.reveal("/team/greeting");
         driver.await("the value", () -> driver.value().equals("hello"));
         assertThat(driver.isInTree("/other")).isFalse();

@@ -8,6 +8,7 @@ import io.e3fx.app.session.SnapshotSession;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
 import io.e3fx.launcher.client.Listing;
+import io.e3fx.launcher.client.Scheduler;
 import io.e3fx.messages.KeyValue;
 import io.e3fx.snapshot.Change;
 import io.e3fx.snapshot.SnapshotInfo;
@@ -147,7 +148,8 @@ class SnapshotBenchmark {
 
         public static void main(String[] arguments) throws IOException, InterruptedException {
             long began = System.nanoTime();
-            try (SnapshotSession session = SnapshotSession.open(Path.of(arguments[0]), Key.SLASH, _ -> {})) {
+            try (SnapshotSession session =
+                    SnapshotSession.open(Path.of(arguments[0]), Key.SLASH, Scheduler.SYSTEM, _ -> {})) {
                 double opened = secondsSince(began);
                 for (Key path : List.of(Key.ROOT, Key.of("/services"), Key.of("/services/group-0"), Key.of(key(0)))) {
                     assertThat(session.keys().list(path, new Children())).isInstanceOf(ReadResult.Found.class);

@@ -173,7 +173,7 @@ class SnapshotTabIT extends V3Window {
 
     private void openSnapshot(Path file) {
         driver.robot().interact(() -> wiring.window().openSnapshot(file));
-        driver.await("the snapshot", Scenarios.START, () -> driver.shows("Snapshot, read-only"));
+        driver.await("the snapshot", ProcessDriver.START, () -> driver.shows("Snapshot, read-only"));
     }
 
     private void expectError(Path file, String cause) {

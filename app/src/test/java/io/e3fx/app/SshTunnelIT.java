@@ -221,7 +221,7 @@ class SshTunnelIT {
     void aSessionProbesThroughTheTunnelReconnectsAndStopsSsh() throws Exception {
         ClusterAccess access = access("plain", secure.url()).with(ApiVersion.V3);
         BlockingQueue<ClusterView> polls = new LinkedBlockingQueue<>();
-        try (Session session = new Session(access, _ -> {}, polls::add, _ -> {}, InstantSource.system())) {
+        try (Session session = new Session(access, _ -> {}, polls::add, _ -> {})) {
             assertThat(access.ssh().orElseThrow().open()).isEmpty();
             session.start();
             Optional<MemberFacts> facts = Optional.empty();

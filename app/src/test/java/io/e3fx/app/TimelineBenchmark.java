@@ -58,7 +58,7 @@ class TimelineBenchmark {
     Path home;
 
     private Wiring wiring;
-    private Driver driver;
+    private ProcessDriver driver;
     private TimelineChart chart;
 
     @Start
@@ -81,7 +81,7 @@ class TimelineBenchmark {
     @Test
     @Timeout(value = 3, unit = TimeUnit.HOURS)
     void underLoad(FxRobot robot) throws Exception {
-        driver = new Driver(robot, wiring);
+        driver = new ProcessDriver(robot, wiring);
         try (OneMember etcd = OneMember.ofEtcd(home.resolve("etcd")).awaitServing()) {
             ClusterAccess access =
                     ClusterAccess.of(Endpoint.parseList(etcd.url())).with(ApiVersion.V3);
@@ -93,7 +93,7 @@ class TimelineBenchmark {
 
     /** Returns the check box of the write probe. */
     private CheckBox openTimeline() {
-        driver.awaitLive(ApiVersion.V3);
+        driver.requireLive(ApiVersion.V3);
         driver.open("timeline");
         chart = driver.robot().lookup("#timeline-chart").query();
         return driver.robot().lookup("#timeline-probe").query();
@@ -102,7 +102,7 @@ class TimelineBenchmark {
     @Test
     @Timeout(value = 3, unit = TimeUnit.HOURS)
     void idleOnALocalCluster(FxRobot robot) throws Exception {
-        driver = new Driver(robot, wiring);
+        driver = new ProcessDriver(robot, wiring);
         driver.click("#start-local");
         CheckBox probe = openTimeline();
         driver.open("keys");

@@ -42,7 +42,7 @@ class TimelineIT {
     Path home;
 
     private Wiring wiring;
-    private Driver driver;
+    private ProcessDriver driver;
     private TimelineChart chart;
 
     @Start
@@ -64,9 +64,9 @@ class TimelineIT {
 
     @Test
     void aKilledLeaderAndItsSuccessorAppear(FxRobot robot) throws Exception {
-        driver = new Driver(robot, wiring);
+        driver = new ProcessDriver(robot, wiring);
         driver.click("#start-local");
-        driver.awaitLive(ApiVersion.V3);
+        driver.requireLive(ApiVersion.V3);
         driver.open("timeline");
         chart = robot.lookup("#timeline-chart").query();
         assertThat(robot.lookup("#timeline-probe").<CheckBox>query().isSelected())

@@ -14,7 +14,6 @@ import io.e3fx.launcher.client.Credentials;
 import io.e3fx.launcher.client.Endpoint;
 import io.e3fx.launcher.client.v2.V2Client;
 import java.nio.file.Path;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.BlockingQueue;
@@ -45,8 +44,7 @@ class V2LoginIT {
                             ClusterAccess.of(endpoints).as(root, Accounts.UNKNOWN),
                             updates::add,
                             views::add,
-                            requests::add,
-                            InstantSource.system())) {
+                            requests::add)) {
                 admin.auth().putUser("root", "r");
                 admin.auth().putUser("other", "o");
                 admin.auth().grantRoles("other", List.of("root"));

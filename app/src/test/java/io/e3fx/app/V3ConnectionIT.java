@@ -472,7 +472,7 @@ class V3ConnectionIT {
     }
 
     private Session open(ClusterAccess access) {
-        return closeLater(new Session(access, updates::add, views::add, requests::add, InstantSource.system()));
+        return closeLater(new Session(access, updates::add, views::add, requests::add));
     }
 
     private static void assertPassesTheCheck(ClusterAccess access) throws InterruptedException {

@@ -31,7 +31,7 @@ public record V3Curl(String url, List<String> options) {
     public String ask(String method, String question) {
         List<String> arguments = new ArrayList<>(options);
         arguments.addAll(List.of(url + "/v3/" + method, "-d", question));
-        String answer = Driver.curl(arguments.toArray(String[]::new));
+        String answer = ProcessDriver.curl(arguments.toArray(String[]::new));
         assertThat(answer).startsWith("{");
         return answer;
     }

@@ -35,8 +35,8 @@ abstract class V3Scenarios extends V3Window {
         driver.click("#address");
         driver.type(member.url());
         driver.click("#connect");
-        driver.await("the cluster is shown", Scenarios.START, driver::hasWorkspace);
-        driver.await("live", Scenarios.START, () -> driver.shows("Live"));
+        driver.await("the cluster is shown", ProcessDriver.START, driver::hasWorkspace);
+        driver.await("live", ProcessDriver.START, () -> driver.shows("Live"));
         driver.await("a leader", () -> driver.count(".member-chip.leader") == 1);
         driver.await("the directory", () -> driver.shows("/app"));
         driver.reveal("/app/greeting");
@@ -96,7 +96,7 @@ abstract class V3Scenarios extends V3Window {
                         .queryTextInputControl()
                         .setText(member.url()));
         driver.click("#dialog-action");
-        driver.await("the cluster is shown", Scenarios.START, driver::hasWorkspace);
+        driver.await("the cluster is shown", ProcessDriver.START, driver::hasWorkspace);
         driver.await("the tree", () -> driver.isInTree(Key.parse("app", ':')));
         driver.reveal(Key.parse("app:db:host", ':'));
         driver.await("the value", () -> driver.value().equals("one"));

@@ -27,7 +27,7 @@ abstract class V3Window {
 
     Path folder;
     Wiring wiring;
-    Driver driver;
+    ProcessDriver driver;
     OneMember member;
 
     /** A cluster of one member. */
@@ -42,7 +42,7 @@ abstract class V3Window {
 
     @BeforeEach
     void drive(FxRobot robot) throws Exception {
-        driver = new Driver(robot, wiring);
+        driver = new ProcessDriver(robot, wiring);
         member = member(folder.resolve("member")).awaitServing();
     }
 
@@ -61,7 +61,7 @@ abstract class V3Window {
             wiring = new Wiring(new Stage(), Optional.of(folder), settings);
             wiring.window().show();
         });
-        driver = new Driver(driver.robot(), wiring);
+        driver = new ProcessDriver(driver.robot(), wiring);
     }
 
     final void openPage(ApiVersion api) {
@@ -75,7 +75,7 @@ abstract class V3Window {
 
     final void open(ClusterAccess access) {
         driver.robot().interact(() -> wiring.window().openRemote(access));
-        driver.await("live", Scenarios.START, () -> driver.shows("Live"));
+        driver.await("live", ProcessDriver.START, () -> driver.shows("Live"));
     }
 
     final void put(String key, String value) {

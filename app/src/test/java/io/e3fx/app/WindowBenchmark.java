@@ -56,7 +56,7 @@ class WindowBenchmark {
     static Path home;
 
     private Wiring wiring;
-    private Driver driver;
+    private ProcessDriver driver;
     private OneMember member;
     private ClusterClient client;
     private List<String> directories = List.of("/big");
@@ -69,7 +69,7 @@ class WindowBenchmark {
 
     @BeforeEach
     void drive(FxRobot robot) throws Exception {
-        driver = new Driver(robot, wiring);
+        driver = new ProcessDriver(robot, wiring);
         member = OneMember.ofOurs(Files.createTempDirectory(home, "member")).awaitServing();
     }
 

@@ -48,7 +48,7 @@ class WindowOnDisplay {
     Path home;
 
     private Wiring wiring;
-    private Driver driver;
+    private ProcessDriver driver;
     private OneMember member;
 
     @Start
@@ -61,7 +61,7 @@ class WindowOnDisplay {
 
     @BeforeEach
     void attach(FxRobot robot) throws Exception {
-        driver = new Driver(robot, wiring);
+        driver = new ProcessDriver(robot, wiring);
         member = OneMember.ofOurs(home.resolve("member")).awaitServing();
         driver.put(member.url() + "/v2/keys/from/key", "the value");
         driver.put(member.url() + "/v2/keys/to/other", "1");

@@ -24,7 +24,6 @@ import io.e3fx.messages.AlarmRequest;
 import io.e3fx.messages.AlarmType;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -117,7 +116,7 @@ class WriteProbeIT {
     private static List<Result<Duration>> probe(ClusterAccess access) throws Exception {
         List<LoggedRequest> logged = new CopyOnWriteArrayList<>();
         List<Result<Duration>> results = new ArrayList<>();
-        try (Session session = new Session(access, _ -> {}, _ -> {}, logged::add, InstantSource.system())) {
+        try (Session session = new Session(access, _ -> {}, _ -> {}, logged::add)) {
             session.start();
             WaitForAsyncUtils.waitFor(
                     60, TimeUnit.SECONDS, () -> session.clusterId().isPresent());

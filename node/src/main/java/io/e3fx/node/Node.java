@@ -7,6 +7,7 @@ import io.e3fx.node.api.http.Api;
 import io.e3fx.node.api.http.ApiLimits;
 import io.e3fx.node.api.http.ApiServer;
 import io.e3fx.node.api.http.ApiSettings;
+import io.e3fx.node.api.http.Bcrypt;
 import io.e3fx.node.api.http.JsonWebTokens;
 import io.e3fx.node.api.http.Readiness;
 import io.e3fx.node.api.http.RpcLimits;
@@ -175,7 +176,8 @@ final class Node implements AutoCloseable {
                 consensus.administration(),
                 stats,
                 readiness,
-                clock);
+                clock,
+                Bcrypt.THREADS);
         AdminToken token = new AdminToken(SecretFile.create(folder.adminToken()));
         V2Api v2 = new V2Api(
                 member, consensus.memberChanges(), hub, offer(config), V2Limits.DEFAULT, token::isPresentedBy);

@@ -1,23 +1,16 @@
 package io.e3fx.node;
 
-import io.e3fx.node.api.admin.AdminEndpoint;
-import io.e3fx.node.api.admin.AdminGuard;
-import io.e3fx.node.api.admin.AdminToken;
 import io.e3fx.node.api.http.ApiLimits;
 import io.e3fx.node.api.http.ApiServer;
 import io.e3fx.node.api.http.ApiSettings;
+import io.e3fx.node.api.http.Bcrypt;
 import io.e3fx.node.api.http.Readiness;
 import io.e3fx.node.api.http.ServedMember;
-import io.e3fx.node.api.metrics.MetricsApi;
 import io.e3fx.node.api.v2.V2Api;
 import io.e3fx.node.api.v2.V2Limits;
 import io.e3fx.node.api.v2.WatchHub;
-import io.e3fx.node.api.v2.WatchLimits;
 import io.e3fx.node.api.v3.AuthSettings;
-import io.e3fx.node.api.v3.StoreFeed;
-import io.e3fx.node.api.v3.V3Api;
 import io.e3fx.node.api.v3.V3Limits;
-import io.e3fx.node.api.v3.WatchSettings;
 import io.e3fx.node.cluster.DataId;
 import io.e3fx.node.cluster.MemberId;
 import io.e3fx.node.cluster.MemberUrl;
@@ -28,7 +21,6 @@ import io.e3fx.node.faults.ShiftedClock;
 import io.e3fx.node.lease.Lessor;
 import io.e3fx.node.machine.Command;
 import io.e3fx.node.machine.DataFormat;
-import io.e3fx.node.machine.MembershipChanges;
 import io.e3fx.node.machine.State;
 import io.e3fx.node.stats.MemberCounters;
 import io.e3fx.node.stats.ReadCounts;
@@ -74,9 +66,9 @@ public final class InMemoryNode implements AutoCloseable {
         InstantSource clock = InstantSource.system();
         Command<?> raised = new Command.RaiseFormat(DataFormat.TWO, clock.instant());
         State start = State.founding(membership).apply(raised).next();
-        hub = new WatchHub(WatchLimits.DEFAULT, start.v2().store());
-        StoreFeed feed = new StoreFeed(Duration.ofMillis(500));
-        consensus = new InMemoryConsensus(self, start, new StateListeners(hub, feed));
+        InMemoryApis apis = new InMemoryApis(start);
+        hub = apis.hub();
+        consensus = new InMemoryConsensus(self, start, apis.listener());
         stats = MemberCounters.startingAt(ReadCounts.Reading.NONE, clock);
         administration = new InMemoryAdministration(consensus);
         ServedMember member = new ServedMember(
@@ -86,23 +78,17 @@ public final class InMemoryNode implements AutoCloseable {
                 administration,
                 stats,
                 readiness,
-                clock);
-        MembershipChanges members = change -> consensus.propose(change).thenApply(committed -> committed.outcome());
-        AdminToken token = new AdminToken(TOKEN);
-        V2Api v2 = new V2Api(member, members, hub, offer, v2Limits, token::isPresentedBy);
-        AdminGuard guard = new AdminGuard(token, v2::requireRootUser);
+                clock,
+                Bcrypt.THREADS);
         server = new ApiServer(
                 settings,
                 limits,
                 stats.metrics(),
-                List.of(new AdminEndpoint(member, faults, guard), v2, new MetricsApi(member, hub::watchers)),
-                V3Api.methods(
+                apis.http(member, offer, v2Limits, faults),
+                apis.grpc(
                         member,
-                        members,
-                        feed,
                         new Lessor(consensus, clock, System::nanoTime),
                         V3Limits.DEFAULT,
-                        WatchSettings.DEFAULT,
                         AuthSettings.DEFAULT));
         consensus.propose(new Command.Publish(
                 self, NAME, settings.advertisedClientUrls(), new DataId(1), 1 << 30, clock.instant()));

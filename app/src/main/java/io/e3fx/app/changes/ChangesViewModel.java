@@ -5,7 +5,7 @@ import io.e3fx.app.fx.Background;
 import io.e3fx.app.session.KeyAccess;
 import io.e3fx.launcher.client.Event;
 import io.e3fx.launcher.client.Key;
-import java.time.InstantSource;
+import io.e3fx.launcher.client.Scheduler;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -59,7 +59,7 @@ public final class ChangesViewModel {
             KeyAccess cluster,
             TasksViewModel tasks,
             Background background,
-            InstantSource clock,
+            Scheduler clock,
             Consumer<? super Event> silent) {
         this.background = background;
         this.tasks = tasks;

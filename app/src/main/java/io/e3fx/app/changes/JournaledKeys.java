@@ -17,12 +17,12 @@ import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
 import io.e3fx.launcher.client.Listing;
 import io.e3fx.launcher.client.Mutation;
+import io.e3fx.launcher.client.Scheduler;
 import io.e3fx.launcher.client.Transactional.Changes;
 import io.e3fx.launcher.client.Write;
 import io.e3fx.launcher.client.http.RawReply;
 import io.e3fx.launcher.client.http.RawRequest;
 import java.time.Instant;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -50,7 +50,7 @@ public final class JournaledKeys implements KeyAccess {
     private final KeyAccess keys;
     private final JournalKeeper keeper;
     private final JournalLimits limits;
-    private final InstantSource clock;
+    private final Scheduler clock;
     private final Consumer<? super Event> silent;
     private final OwnWrites own;
 
@@ -65,7 +65,7 @@ public final class JournaledKeys implements KeyAccess {
             KeyAccess keys,
             JournalKeeper keeper,
             JournalLimits limits,
-            InstantSource clock,
+            Scheduler clock,
             Consumer<? super Event> silent,
             OwnWrites own) {
         this.keys = keys;
@@ -135,7 +135,7 @@ public final class JournaledKeys implements KeyAccess {
         return keeper;
     }
 
-    InstantSource clock() {
+    Scheduler clock() {
         return clock;
     }
 
@@ -299,7 +299,7 @@ public final class JournaledKeys implements KeyAccess {
                     index -> mutation.groups().get(index).writes().size() > 1 ? firstGroup + index : Item.ALONE;
             if (revisions().isEmpty()) {
                 new SingleWrites(keys, (index, write) -> write(write, group.applyAsLong(index)), isStopped, sink)
-                        .apply(mutation, maxInFlight);
+                        .apply(mutation, maxInFlight, clock);
                 return;
             }
             keys.apply(mutation, maxInFlight, isStopped, results -> {

@@ -10,7 +10,7 @@ import io.e3fx.app.session.ClusterAccess;
 import io.e3fx.app.session.Problem;
 import io.e3fx.app.ssh.SshTunnels;
 import io.e3fx.icons.Icon;
-import java.time.InstantSource;
+import io.e3fx.launcher.client.Environment;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -57,7 +57,7 @@ public final class ConnectDialog {
     public ConnectDialog(
             Window owner,
             Background background,
-            InstantSource clock,
+            Environment environment,
             SshTunnels tunnels,
             Texts texts,
             Function<? super Problem, String> sentences,
@@ -65,7 +65,7 @@ public final class ConnectDialog {
         this.texts = texts;
         this.actions = actions;
         fields = new ConnectFields(texts);
-        model = new ConnectViewModel(background, clock, tunnels);
+        model = new ConnectViewModel(background, environment, tunnels);
         list = new CheckList(texts, new FindingText(texts, sentences));
         ButtonType connectType = new ButtonType(texts.get("connect.action"), ButtonBar.ButtonData.OK_DONE);
         ButtonType cancelType = new ButtonType(texts.get("cancel"), ButtonBar.ButtonData.CANCEL_CLOSE);

@@ -10,7 +10,7 @@ import io.e3fx.app.ssh.SshTunnel;
 import io.e3fx.app.ssh.SshTunnels;
 import io.e3fx.launcher.client.ApiVersion;
 import io.e3fx.launcher.client.Endpoint;
-import java.time.InstantSource;
+import io.e3fx.launcher.client.Environment;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -33,7 +33,7 @@ public final class ConnectViewModel implements AutoCloseable {
     public record Wrong(ConnectForm.Field field, String details) {}
 
     private final Background background;
-    private final InstantSource clock;
+    private final Environment environment;
     private final SshTunnels tunnels;
     private final ReadOnlyObjectWrapper<Phase> phase = new ReadOnlyObjectWrapper<>(Phase.IDLE);
     private final ReadOnlyObjectWrapper<CheckResult> result = new ReadOnlyObjectWrapper<>(CheckResult.NOTHING);
@@ -45,10 +45,10 @@ public final class ConnectViewModel implements AutoCloseable {
     private Optional<ClusterAccess> checked = Optional.empty();
 
     /** Nothing was checked yet. */
-    public ConnectViewModel(Background background, InstantSource clock, SshTunnels tunnels) {
+    public ConnectViewModel(Background background, Environment environment, SshTunnels tunnels) {
         this.tunnels = tunnels;
         this.background = background;
-        this.clock = clock;
+        this.environment = environment;
     }
 
     /** What is going on. */
@@ -123,10 +123,12 @@ public final class ConnectViewModel implements AutoCloseable {
 
     private Outcome checkNow(ConnectForm form, int mine) throws InterruptedException {
         try {
-            ClusterAccess access = form.access(tunnels);
+            ClusterAccess access = form.access(tunnels).in(environment);
             Consumer<CheckResult> progress = now -> background.mailbox().post(() -> showProgress(now, mine));
             return new Outcome(
-                    Optional.of(access), new ConnectionCheck(access, clock, progress).run(), Optional.empty());
+                    Optional.of(access),
+                    new ConnectionCheck(access, environment.scheduler(), progress).run(),
+                    Optional.empty());
         } catch (ConnectForm.WrongException e) {
             return new Outcome(
                     Optional.empty(),

@@ -153,9 +153,9 @@ final class DraftKeeper {
         }
     }
 
-    private static void pause() {
+    private void pause() {
         try {
-            Thread.sleep(QUIET);
+            background.scheduler().sleep(QUIET);
         } catch (InterruptedException _) {
             // The application ends: what is left is written now.
             Thread.currentThread().interrupt();

@@ -16,6 +16,7 @@ import io.e3fx.app.session.WriteResult;
 import io.e3fx.icons.Icon;
 import io.e3fx.launcher.client.KeyNode;
 import io.e3fx.launcher.client.Lease;
+import io.e3fx.launcher.client.Scheduler;
 import io.e3fx.text.Durations;
 import java.time.Duration;
 import java.time.Instant;
@@ -69,7 +70,7 @@ public final class TtlPane extends VBox implements AutoCloseable {
     private boolean isStored;
 
     /** Shows nothing yet. */
-    public TtlPane(TtlViewModel model, Texts texts, ProblemTexts sentences, InstantSource clock) {
+    public TtlPane(TtlViewModel model, Texts texts, ProblemTexts sentences, InstantSource clock, Scheduler scheduler) {
         this.model = model;
         this.texts = texts;
         this.sentences = sentences;
@@ -124,7 +125,7 @@ public final class TtlPane extends VBox implements AutoCloseable {
                         remove,
                         quiet,
                         problem);
-        Ticking ticking = new Ticking(TICK, this::tick);
+        Ticking ticking = new Ticking(scheduler, TICK, this::tick);
         ticking.play();
         subscriptions.add(ticking::stop);
         subscriptions.add(model.outcomeProperty().subscribe(this::showOutcome));

@@ -79,7 +79,7 @@ final class WatchedKeysViewModel implements AutoCloseable {
             isWaiting = true;
             waiting = background.runInterruptibly(
                     () -> {
-                        Thread.sleep(pause);
+                        background.scheduler().sleep(pause);
                         return pause;
                     },
                     _ -> {

@@ -1,9 +1,8 @@
 package io.e3fx.app.fx;
 
+import io.e3fx.launcher.client.Scheduler;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Executor;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
@@ -25,10 +24,8 @@ public final class Background {
         this.mailbox = mailbox;
     }
 
-    /** One virtual thread for each piece of work; to be closed by its owner. */
-    public static ExecutorService virtualThreads() {
-        return Executors.newThreadPerTaskExecutor(
-                Thread.ofVirtual().name("background-", 0).factory());
+    public Scheduler scheduler() {
+        return mailbox.scheduler();
     }
 
     /** Does the work elsewhere, then hands its result over on the FX thread. */

@@ -31,7 +31,7 @@ public final class FxBatch<T> {
         this.mailbox = mailbox;
         this.intervalNanos = shortestInterval.toNanos();
         this.reader = reader;
-        this.lastNanos = System.nanoTime() - intervalNanos;
+        this.lastNanos = mailbox.scheduler().nanoTime() - intervalNanos;
     }
 
     /** Hands batches to the reader with each pulse. */
@@ -61,7 +61,7 @@ public final class FxBatch<T> {
                 return;
             }
             isScheduled = true;
-            waitNanos = intervalNanos - (System.nanoTime() - lastNanos);
+            waitNanos = intervalNanos - (mailbox.scheduler().nanoTime() - lastNanos);
         }
         if (waitNanos <= 0) {
             mailbox.post(this::deliver);
@@ -76,7 +76,7 @@ public final class FxBatch<T> {
             batch = List.copyOf(gathered);
             gathered.clear();
             isScheduled = false;
-            lastNanos = System.nanoTime();
+            lastNanos = mailbox.scheduler().nanoTime();
             notifyAll();
         }
         reader.accept(batch);

@@ -1,5 +1,6 @@
 package io.e3fx.app.fx;
 
+import io.e3fx.launcher.client.Scheduler;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -15,6 +16,7 @@ import javafx.application.Platform;
  */
 public final class FxMailbox {
 
+    private final Scheduler scheduler;
     private final Consumer<Runnable> nextPulse;
     private final Queue<Runnable> waiting = new ArrayDeque<>();
     private boolean scheduled;
@@ -24,13 +26,14 @@ public final class FxMailbox {
      *
      * @param nextPulse is handed the delivery when something waits; must run it once, on the thread that reads
      */
-    public FxMailbox(Consumer<Runnable> nextPulse) {
+    public FxMailbox(Scheduler scheduler, Consumer<Runnable> nextPulse) {
+        this.scheduler = scheduler;
         this.nextPulse = nextPulse;
     }
 
     /** A mailbox that delivers with the next pulse of the screen. */
     public static FxMailbox onPulse() {
-        return new FxMailbox(delivery -> Platform.runLater(() -> new OneShot(delivery).start()));
+        return new FxMailbox(Scheduler.SYSTEM, delivery -> Platform.runLater(() -> new OneShot(delivery).start()));
     }
 
     /** Runs the action on the FX thread, soon. */
@@ -48,14 +51,18 @@ public final class FxMailbox {
 
     /** Runs the action on the FX thread after a while. */
     public void postAfter(Duration wait, Runnable action) {
-        Thread.ofVirtual().name("mailbox-delay").start(() -> {
+        scheduler.start("mailbox-delay", () -> {
             try {
-                Thread.sleep(wait);
+                scheduler.sleep(wait);
             } catch (InterruptedException _) {
                 Thread.currentThread().interrupt();
             }
             post(action);
         });
+    }
+
+    Scheduler scheduler() {
+        return scheduler;
     }
 
     private void deliver() {

@@ -30,7 +30,7 @@ public final class Latest {
         underWay = background.runInterruptibly(
                 () -> {
                     if (quiet.isPositive()) {
-                        Thread.sleep(quiet);
+                        background.scheduler().sleep(quiet);
                     }
                     return work.call();
                 },

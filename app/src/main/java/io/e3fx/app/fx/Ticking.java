@@ -1,5 +1,6 @@
 package io.e3fx.app.fx;
 
+import io.e3fx.launcher.client.Scheduler;
 import java.time.Duration;
 import java.util.Optional;
 import javafx.application.Platform;
@@ -10,12 +11,14 @@ import javafx.application.Platform;
  */
 public final class Ticking {
 
+    private final Scheduler scheduler;
     private final Duration interval;
     private final Runnable action;
     private Optional<Thread> clock = Optional.empty();
 
     /** Rests until {@link #play()}. */
-    public Ticking(Duration interval, Runnable action) {
+    public Ticking(Scheduler scheduler, Duration interval, Runnable action) {
+        this.scheduler = scheduler;
         this.interval = interval;
         this.action = action;
     }
@@ -23,7 +26,7 @@ public final class Ticking {
     /** Runs the action after each interval from now on. */
     public void play() {
         if (clock.isEmpty()) {
-            clock = Optional.of(Thread.ofVirtual().name("ticking").start(this::tick));
+            clock = Optional.of(scheduler.start("ticking", this::tick));
         }
     }
 
@@ -37,7 +40,7 @@ public final class Ticking {
         Thread own = Thread.currentThread();
         try {
             while (true) {
-                Thread.sleep(interval);
+                scheduler.sleep(interval);
                 Platform.runLater(() -> {
                     if (clock.filter(own::equals).isPresent()) {
                         action.run();

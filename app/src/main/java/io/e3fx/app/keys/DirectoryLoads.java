@@ -146,7 +146,7 @@ final class DirectoryLoads {
         private final Key directory;
         private List<TreeEntry> entries = new ArrayList<>();
         private boolean isTooMany;
-        private long lastNanos = System.nanoTime();
+        private long lastNanos = background.scheduler().nanoTime();
 
         Collector(Key directory) {
             this.directory = directory;
@@ -181,7 +181,7 @@ final class DirectoryLoads {
 
         @Override
         public void received(long bytes) {
-            long now = System.nanoTime();
+            long now = background.scheduler().nanoTime();
             if (now - lastNanos >= PROGRESS_NANOS) {
                 lastNanos = now;
                 Progress here = new Progress(entries.size(), bytes);

@@ -9,8 +9,8 @@ import io.e3fx.app.fx.Texts;
 import io.e3fx.app.fx.Ticking;
 import io.e3fx.icons.Icon;
 import io.e3fx.launcher.client.Key;
+import io.e3fx.launcher.client.Scheduler;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.Optional;
 import java.util.function.Consumer;
 import javafx.beans.property.ObjectProperty;
@@ -72,7 +72,7 @@ public final class DirectoryView extends BorderPane implements AutoCloseable {
             Actions actions,
             ObjectProperty<ColumnWidths> columns,
             Texts texts,
-            InstantSource clock) {
+            Scheduler clock) {
         this.model = model;
         this.texts = texts;
         getStyleClass().add("editor");
@@ -101,7 +101,7 @@ public final class DirectoryView extends BorderPane implements AutoCloseable {
         children = new VBox(columnHeader, table);
         setCenter(new StackPane(children, empty));
         setBottom(footer);
-        Ticking ticking = new Ticking(TICK, table::tick);
+        Ticking ticking = new Ticking(clock, TICK, table::tick);
         ticking.play();
         subscriptions.add(ticking::stop);
         subscriptions.add(model.subscribe((directories, _) -> {

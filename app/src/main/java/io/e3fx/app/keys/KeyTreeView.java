@@ -4,8 +4,8 @@ import io.e3fx.app.fx.Subscriptions;
 import io.e3fx.app.fx.Texts;
 import io.e3fx.app.fx.Ticking;
 import io.e3fx.launcher.client.Key;
+import io.e3fx.launcher.client.Scheduler;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,11 +31,11 @@ public final class KeyTreeView extends BorderPane implements AutoCloseable {
     private static final Duration CLOCK_TICK = Duration.ofSeconds(1);
 
     private final KeyTreeViewModel model;
-    private final InstantSource clock;
+    private final Scheduler clock;
     private final LinesPane list;
     private final Map<Key, Long> flashing = new HashMap<>();
     private final Subscriptions subscriptions = new Subscriptions();
-    private final Ticking flashes = new Ticking(FLASH_TICK, this::endFlashes);
+    private final Ticking flashes;
 
     private Consumer<Key> opener = _ -> {};
     private Optional<TreeDrag> drag = Optional.empty();
@@ -45,9 +45,10 @@ public final class KeyTreeView extends BorderPane implements AutoCloseable {
     private Set<Key> watched = Set.of();
 
     /** Shows the model. */
-    public KeyTreeView(KeyTreeViewModel model, Texts texts, InstantSource clock) {
+    public KeyTreeView(KeyTreeViewModel model, Texts texts, Scheduler clock) {
         this.model = model;
         this.clock = clock;
+        this.flashes = new Ticking(clock, FLASH_TICK, this::endFlashes);
         getStyleClass().add("key-tree");
         list = new LinesPane(() -> new KeyCell(texts, clock, new Cells()));
         list.setId("key-tree");
@@ -61,7 +62,7 @@ public final class KeyTreeView extends BorderPane implements AutoCloseable {
         subscriptions.add(model.previews()
                 .add(new RowPreviews.Viewport(
                         () -> list.showingCells().stream().flatMap(cell -> cell.entry().stream()), list::refresh)));
-        Ticking ticking = new Ticking(CLOCK_TICK, this::tick);
+        Ticking ticking = new Ticking(clock, CLOCK_TICK, this::tick);
         ticking.play();
         subscriptions.add(ticking::stop);
         subscriptions.add(flashes::stop);

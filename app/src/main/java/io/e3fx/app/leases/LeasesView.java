@@ -99,7 +99,7 @@ public final class LeasesView extends BorderPane implements AutoCloseable {
         setTop(header());
         setCenter(split);
         setBottom(remark);
-        Ticking ticking = new Ticking(TICK, model::tick);
+        Ticking ticking = new Ticking(model.scheduler(), TICK, model::tick);
         subscriptions.add(ticking::stop);
         subscriptions.add(sceneProperty().subscribe(scene -> {
             if (scene == null) {

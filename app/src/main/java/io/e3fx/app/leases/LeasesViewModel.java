@@ -7,6 +7,7 @@ import io.e3fx.app.session.Polling;
 import io.e3fx.app.session.Problem;
 import io.e3fx.app.session.Result;
 import io.e3fx.launcher.client.Lease;
+import io.e3fx.launcher.client.Scheduler;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -54,6 +55,10 @@ public final class LeasesViewModel implements AutoCloseable {
         this.clock = clock;
         this.reading = new Latest(background);
         this.now = new ReadOnlyObjectWrapper<>(clock.instant());
+    }
+
+    Scheduler scheduler() {
+        return background.scheduler();
     }
 
     /**

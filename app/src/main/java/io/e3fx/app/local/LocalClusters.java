@@ -175,7 +175,7 @@ public final class LocalClusters implements AutoCloseable {
 
     /** Gives all clusters up, and stops members unless they are to stay. Waits for their end; not for the FX thread. */
     public void giveUp() {
-        try (ExecutorService ending = Background.virtualThreads()) {
+        try (ExecutorService ending = background.scheduler().executor("cluster-stop")) {
             opened.forEach(control -> ending.execute(control::close));
         }
     }

@@ -13,7 +13,6 @@ import io.e3fx.launcher.cluster.MemberLayout;
 import io.e3fx.launcher.cluster.NodeStatus;
 import io.e3fx.launcher.cluster.Order;
 import java.nio.file.Path;
-import java.time.InstantSource;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -71,7 +70,7 @@ public final class LocalViewModel implements AutoCloseable {
     public LocalViewModel(ClusterControl control, Background background) {
         this.control = control;
         this.background = background;
-        this.faults = new LocalFaults(control::faults, background, InstantSource.system());
+        this.faults = new LocalFaults(control::faults, background, background.scheduler());
         this.experiments = new ExperimentsViewModel(control.folder(), background);
         this.events = new FxBatch<>(background.mailbox(), this::accept);
         lookForAddresses();

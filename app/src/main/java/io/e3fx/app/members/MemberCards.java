@@ -6,8 +6,8 @@ import io.e3fx.app.fx.Subscriptions;
 import io.e3fx.app.fx.Texts;
 import io.e3fx.app.fx.Ticking;
 import io.e3fx.icons.Icon;
+import io.e3fx.launcher.client.Scheduler;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.function.Consumer;
 import javafx.geometry.Pos;
 import javafx.scene.control.Button;
@@ -21,7 +21,7 @@ public final class MemberCards extends VBox implements AutoCloseable {
 
     private final MembersViewModel model;
     private final Texts texts;
-    private final InstantSource clock;
+    private final Scheduler clock;
     private final Consumer<String> copyUrl;
     private final MemberOrders orders;
     private final TopologyPane cards;
@@ -41,7 +41,7 @@ public final class MemberCards extends VBox implements AutoCloseable {
             Consumer<String> showLog,
             Button maintenance,
             Texts texts,
-            InstantSource clock) {
+            Scheduler clock) {
         this.model = model;
         this.copyUrl = copyUrl;
         this.texts = texts;
@@ -66,7 +66,7 @@ public final class MemberCards extends VBox implements AutoCloseable {
         getChildren().addAll(title, scroll);
 
         subscriptions.add(model.cardsProperty().subscribe(_ -> show()));
-        Ticking ticking = new Ticking(Duration.ofSeconds(1), this::show);
+        Ticking ticking = new Ticking(clock, Duration.ofSeconds(1), this::show);
         subscriptions.add(ticking::stop);
         subscriptions.add(sceneProperty().subscribe(scene -> {
             if (scene == null) {

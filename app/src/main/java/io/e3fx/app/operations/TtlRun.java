@@ -11,9 +11,9 @@ import io.e3fx.app.session.TtlRequests;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
 import io.e3fx.launcher.client.Mutation;
+import io.e3fx.launcher.client.Scheduler;
 import io.e3fx.launcher.client.Write;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -47,16 +47,11 @@ public final class TtlRun implements Job {
     private final Change change;
     private final Notice notice;
     private final OperationLimits limits;
-    private final InstantSource clock;
+    private final Scheduler clock;
 
     /** Changes these. */
     public TtlRun(
-            KeyAccess keys,
-            List<Key> paths,
-            Change change,
-            Notice notice,
-            OperationLimits limits,
-            InstantSource clock) {
+            KeyAccess keys, List<Key> paths, Change change, Notice notice, OperationLimits limits, Scheduler clock) {
         this.keys = keys;
         this.paths = List.copyOf(paths);
         this.change = change;
@@ -69,7 +64,7 @@ public final class TtlRun implements Job {
     public TaskReport run(Monitor monitor) {
         MutationTask task = new MutationTask(keys, monitor, limits.requestsInFlight());
         Map<Key, KeyNode> found = new ConcurrentHashMap<>();
-        InFlight.each(paths, limits.requestsInFlight(), task::isOver, path -> {
+        InFlight.each(clock, paths, limits.requestsInFlight(), task::isOver, path -> {
             switch (keys.read(path)) {
                 case ReadResult.Found(KeyNode node, var _) ->
                     obstacle(node).ifPresentOrElse(task::skip, () -> found.put(path, node));

@@ -6,7 +6,8 @@ import io.e3fx.app.fx.Texts;
 import io.e3fx.app.session.ProblemTexts;
 import io.e3fx.app.value.ValueChoices;
 import io.e3fx.app.value.ValueContext;
-import java.time.InstantSource;
+import io.e3fx.launcher.client.Environment;
+import io.e3fx.launcher.client.Scheduler;
 
 /**
  * What every page needs. Immutable.
@@ -14,7 +15,7 @@ import java.time.InstantSource;
  * @param background runs work that may wait
  * @param texts the texts in the user's language
  * @param sentences describes problems
- * @param clock the time
+ * @param environment the time, threads and network
  * @param drafts the edits that are not saved
  * @param choices how values are shown
  */
@@ -22,14 +23,18 @@ public record PageContext(
         Background background,
         Texts texts,
         ProblemTexts sentences,
-        InstantSource clock,
+        Environment environment,
         Drafts drafts,
         ValueChoices choices) {
 
     /** The same with a {@linkplain Texts#variant variant} of the texts. */
     public PageContext variant(String name) {
         Texts variant = texts.variant(name);
-        return new PageContext(background, variant, new ProblemTexts(variant::get), clock, drafts, choices);
+        return new PageContext(background, variant, new ProblemTexts(variant::get), environment, drafts, choices);
+    }
+
+    public Scheduler clock() {
+        return environment.scheduler();
     }
 
     /** The part that views of values need. */

@@ -12,10 +12,10 @@ import io.e3fx.app.session.WatchUpdate;
 import io.e3fx.icons.Icon;
 import io.e3fx.icons.IconView;
 import io.e3fx.launcher.client.Key;
+import io.e3fx.launcher.client.Scheduler;
 import io.e3fx.text.Durations;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.InstantSource;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -78,7 +78,7 @@ public final class SearchView extends BorderPane implements AutoCloseable {
     private final Texts texts;
     private final ProblemTexts sentences;
     private final Actions actions;
-    private final InstantSource clock;
+    private final Scheduler clock;
     private boolean isCountingDown = true;
     private final SearchForm form;
     private final TableView<Hit> table = new TableView<>();
@@ -89,8 +89,7 @@ public final class SearchView extends BorderPane implements AutoCloseable {
     private final Subscriptions subscriptions = new Subscriptions();
 
     /** Shows the model, which ends with it. */
-    public SearchView(
-            SearchViewModel model, Texts texts, ProblemTexts sentences, Actions actions, InstantSource clock) {
+    public SearchView(SearchViewModel model, Texts texts, ProblemTexts sentences, Actions actions, Scheduler clock) {
         this.model = model;
         this.texts = texts;
         this.sentences = sentences;
@@ -122,7 +121,7 @@ public final class SearchView extends BorderPane implements AutoCloseable {
         setTop(form);
         setCenter(table);
         addEventHandler(KeyEvent.KEY_PRESSED, this::pressed);
-        ticking = new Ticking(TICK, this::tick);
+        ticking = new Ticking(clock, TICK, this::tick);
         subscriptions.add(ticking::stop);
         subscriptions.add(sceneProperty().subscribe(scene -> {
             if (scene == null) {

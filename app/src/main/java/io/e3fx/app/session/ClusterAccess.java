@@ -9,9 +9,11 @@ import io.e3fx.launcher.client.ClientOptions;
 import io.e3fx.launcher.client.ClusterIdentity;
 import io.e3fx.launcher.client.Credentials;
 import io.e3fx.launcher.client.Endpoint;
+import io.e3fx.launcher.client.Environment;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.Permission;
 import io.e3fx.launcher.client.Role;
+import io.e3fx.launcher.client.Scheduler;
 import io.e3fx.launcher.client.Tunnel;
 import io.e3fx.launcher.client.tls.TlsFiles;
 import java.io.IOException;
@@ -44,7 +46,8 @@ public record ClusterAccess(
         ApiVersion api,
         Set<WriteCaution> cautions,
         char separator,
-        Optional<SshTunnel> ssh) {
+        Optional<SshTunnel> ssh,
+        Environment environment) {
 
     /** Files for TLS, and what was read from them. */
     public record Tls(
@@ -83,7 +86,17 @@ public record ClusterAccess(
             ApiVersion api,
             Set<WriteCaution> cautions,
             char separator) {
-        this(endpoints, credentials, tls, addresses, start, api, cautions, separator, Optional.empty());
+        this(
+                endpoints,
+                credentials,
+                tls,
+                addresses,
+                start,
+                api,
+                cautions,
+                separator,
+                Optional.empty(),
+                Environment.SYSTEM);
     }
 
     /** A connection that shows all keys of the v2 API. */
@@ -99,20 +112,38 @@ public record ClusterAccess(
 
     /** The same with other addresses of the members. */
     public ClusterAccess with(AddressMap other) {
-        return new ClusterAccess(endpoints, credentials, tls, other, start, api, cautions, separator, ssh);
+        return new ClusterAccess(endpoints, credentials, tls, other, start, api, cautions, separator, ssh, environment);
     }
 
     /** The same with one of its endpoints moved to the front. */
     ClusterAccess preferring(Endpoint first) {
         List<Endpoint> ordered =
                 Stream.concat(Stream.of(first), endpoints.stream()).distinct().toList();
-        return new ClusterAccess(ordered, credentials, tls, addresses, start, api, cautions, separator, ssh);
+        return new ClusterAccess(
+                ordered, credentials, tls, addresses, start, api, cautions, separator, ssh, environment);
     }
 
     /** The same through an SSH tunnel. */
     public ClusterAccess through(SshTunnel tunnel) {
         return new ClusterAccess(
-                endpoints, credentials, tls, addresses, start, api, cautions, separator, Optional.of(tunnel));
+                endpoints,
+                credentials,
+                tls,
+                addresses,
+                start,
+                api,
+                cautions,
+                separator,
+                Optional.of(tunnel),
+                environment);
+    }
+
+    public ClusterAccess in(Environment other) {
+        return new ClusterAccess(endpoints, credentials, tls, addresses, start, api, cautions, separator, ssh, other);
+    }
+
+    Scheduler scheduler() {
+        return environment.scheduler();
     }
 
     /** The SSH host; absent for a direct connection. */
@@ -131,17 +162,20 @@ public record ClusterAccess(
 
     /** The same, starting at another directory. */
     public ClusterAccess startingAt(Key directory) {
-        return new ClusterAccess(endpoints, credentials, tls, addresses, directory, api, cautions, separator, ssh);
+        return new ClusterAccess(
+                endpoints, credentials, tls, addresses, directory, api, cautions, separator, ssh, environment);
     }
 
     /** The same for the keys of this API. */
     public ClusterAccess with(ApiVersion other) {
-        return new ClusterAccess(endpoints, credentials, tls, addresses, start, other, cautions, separator, ssh);
+        return new ClusterAccess(
+                endpoints, credentials, tls, addresses, start, other, cautions, separator, ssh, environment);
     }
 
     /** The same with another separator of v3 keys, starting at the root. */
     public ClusterAccess withSeparator(char other) {
-        return new ClusterAccess(endpoints, credentials, tls, addresses, Key.ROOT, api, cautions, other, ssh);
+        return new ClusterAccess(
+                endpoints, credentials, tls, addresses, Key.ROOT, api, cautions, other, ssh, environment);
     }
 
     /**
@@ -150,7 +184,8 @@ public record ClusterAccess(
      */
     public ClusterAccess as(Credentials who, Accounts accounts) {
         Key directory = api == ApiVersion.V2 && accounts.isOn() ? readable(who.user(), accounts) : start;
-        return new ClusterAccess(endpoints, Optional.of(who), tls, addresses, directory, api, cautions, separator, ssh);
+        return new ClusterAccess(
+                endpoints, Optional.of(who), tls, addresses, directory, api, cautions, separator, ssh, environment);
     }
 
     private Key readable(String user, Accounts accounts) {
@@ -174,7 +209,7 @@ public record ClusterAccess(
     public ClusterAccess with(WriteCaution caution) {
         Set<WriteCaution> more = EnumSet.of(caution);
         more.addAll(cautions);
-        return new ClusterAccess(endpoints, credentials, tls, addresses, start, api, more, separator, ssh);
+        return new ClusterAccess(endpoints, credentials, tls, addresses, start, api, more, separator, ssh, environment);
     }
 
     /** The start directory; in the v2 API always a path with slashes. */
@@ -246,7 +281,11 @@ public record ClusterAccess(
 
     /** How the clients of one connection ask: the cluster that answers first is theirs. */
     ClientOptions options() {
-        return options(new ClusterIdentity(startToAsk()));
+        return options(newIdentity());
+    }
+
+    ClusterIdentity newIdentity() {
+        return new ClusterIdentity(startToAsk(), scheduler());
     }
 
     /** How the clients of a connection to this cluster ask. */
@@ -256,8 +295,10 @@ public record ClusterAccess(
 
     /** The options of clients that take answers of any cluster. */
     ClientOptions anyCluster() {
-        ClientOptions options =
-                ClientOptions.defaults().withSeparator(separator).withTunnel(tunnel());
+        ClientOptions options = ClientOptions.defaults()
+                .in(environment)
+                .withSeparator(separator)
+                .withTunnel(tunnel());
         if (credentials.isPresent()) {
             options = options.withCredentials(credentials.get());
         }

@@ -1,15 +1,18 @@
 package io.e3fx.app.session;
 
 import io.e3fx.launcher.client.ErrorCode;
+import io.e3fx.launcher.client.FanOut;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.Lease;
 import io.e3fx.launcher.client.LeaseAccess;
+import io.e3fx.launcher.client.Scheduler;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Gatherers;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 
 /** The leases of a cluster. Each method waits for the answer; interruption gives it up. Thread-safe. */
 public final class ClusterLeases {
@@ -39,6 +42,7 @@ public final class ClusterLeases {
 
     private final LeaseAccess actions;
     private final LeaseAccess polls;
+    private final Scheduler scheduler;
 
     /**
      * Leases of one cluster.
@@ -46,7 +50,8 @@ public final class ClusterLeases {
      * @param actions sends the requests of a person
      * @param polls sends regular questions
      */
-    ClusterLeases(LeaseAccess actions, LeaseAccess polls) {
+    ClusterLeases(LeaseAccess actions, LeaseAccess polls, Scheduler scheduler) {
+        this.scheduler = scheduler;
         this.actions = actions;
         this.polls = polls;
     }
@@ -60,10 +65,7 @@ public final class ClusterLeases {
         List<Long> all = ((Result.Done<List<Long>>) ids).value();
         List<Lease> leases = new ArrayList<>();
         int leftOut = Math.max(0, all.size() - MOST);
-        for (Result<Optional<Lease>> one : all.stream()
-                .limit(MOST)
-                .gather(Gatherers.mapConcurrent(AT_ONCE, this::poll))
-                .toList()) {
+        for (Result<Optional<Lease>> one : readAll(all.stream().limit(MOST).toList())) {
             switch (one) {
                 case Result.Done<Optional<Lease>>(Optional<Lease> lease) -> lease.ifPresent(leases::add);
                 case Result.Failed<Optional<Lease>>(Problem.Refused refused)
@@ -76,12 +78,9 @@ public final class ClusterLeases {
         return new Result.Done<>(new Listed(leases, leftOut));
     }
 
-    private Result<Optional<Lease>> poll(long id) {
-        try {
-            return Result.of(() -> polls.read(id));
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-            return new Result.Failed<>(new Problem.Unreachable("interrupted"));
+    private List<Result<Optional<Lease>>> readAll(List<Long> ids) throws InterruptedException {
+        try (ExecutorService threads = Executors.newFixedThreadPool(AT_ONCE, scheduler.threads("lease-read"))) {
+            return FanOut.poll(threads, ids, id -> Result.of(() -> polls.read(id)));
         }
     }
 
@@ -136,7 +135,7 @@ public final class ClusterLeases {
                     return Optional.of(problem);
                 }
             }
-            Thread.sleep(pause);
+            scheduler.sleep(pause);
         }
     }
 }

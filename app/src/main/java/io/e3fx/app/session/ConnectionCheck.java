@@ -378,11 +378,11 @@ public final class ConnectionCheck {
         if (Thread.interrupted()) {
             throw new InterruptedException("the check was cancelled");
         }
-        beganNanos = System.nanoTime();
+        beganNanos = access.scheduler().nanoTime();
     }
 
     private Duration taken() {
-        return Duration.ofNanos(System.nanoTime() - beganNanos);
+        return access.scheduler().since(beganNanos);
     }
 
     private boolean passed(CheckStep step, String fact) {

@@ -38,7 +38,7 @@ final class EtcdKeys implements KeyAccess {
     private final Retries retries;
 
     EtcdKeys(ClusterClient client, ClusterAccess access, ClusterIdentity cluster, Runnable permissionsChanged) {
-        this(client, access, cluster, permissionsChanged, Retries.BRIEF);
+        this(client, access, cluster, permissionsChanged, Retries.brief(access.scheduler()));
     }
 
     private EtcdKeys(
@@ -56,7 +56,8 @@ final class EtcdKeys implements KeyAccess {
 
     @Override
     public KeyAccess persistent(BooleanSupplier isGivenUp) {
-        return new EtcdKeys(client, access, cluster, permissionsChanged, Retries.forTask(isGivenUp));
+        return new EtcdKeys(
+                client, access, cluster, permissionsChanged, Retries.forTask(access.scheduler(), isGivenUp));
     }
 
     @Override
@@ -92,7 +93,7 @@ final class EtcdKeys implements KeyAccess {
             // The leases of a snapshot never expire.
             return new Result.Done<>(Optional.empty());
         }
-        return Result.of(() -> client.leaseTtl(lease).map(ttl -> Instant.now().plus(ttl)));
+        return Result.of(() -> client.leaseTtl(lease).map(access.scheduler().instant()::plus));
     }
 
     @Override
@@ -109,7 +110,8 @@ final class EtcdKeys implements KeyAccess {
     public void apply(Mutation mutation, int maxInFlight, BooleanSupplier isStopped, Consumer<List<GroupWrite>> sink) {
         Optional<Transactional> transactions = client.transactions();
         if (transactions.isEmpty()) {
-            KeyAccess.super.apply(mutation, maxInFlight, isStopped, sink);
+            new SingleWrites(this, (_, write) -> write(write), isStopped, sink)
+                    .apply(mutation, maxInFlight, access.scheduler());
             return;
         }
         BitSet reported = new BitSet();

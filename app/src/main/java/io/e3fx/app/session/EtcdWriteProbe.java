@@ -44,9 +44,9 @@ final class EtcdWriteProbe implements WriteProbe, AutoCloseable {
             if (id.isEmpty() || !id.equals(cluster.id())) {
                 return new Result.Failed<>(new Problem.OtherCluster(endpoint.toString()));
             }
-            long startNanos = System.nanoTime();
+            long startNanos = options.scheduler().nanoTime();
             member.commitNoOp();
-            return new Result.Done<>(Duration.ofNanos(System.nanoTime() - startNanos));
+            return new Result.Done<>(options.scheduler().since(startNanos));
         } catch (EtcdException failure) {
             return new Result.Failed<>(Problem.of(failure));
         }

@@ -1,8 +1,8 @@
 package io.e3fx.app.session;
 
+import io.e3fx.launcher.client.Scheduler;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -13,10 +13,10 @@ public final class InFlight {
     private InFlight() {}
 
     /** Starts the items in order until all are done or it is stopped, and waits for those in flight. */
-    public static <T> void each(List<T> items, int maxInFlight, BooleanSupplier isStopped, Consumer<? super T> send) {
+    public static <T> void each(
+            Scheduler scheduler, List<T> items, int maxInFlight, BooleanSupplier isStopped, Consumer<? super T> send) {
         AtomicInteger next = new AtomicInteger();
-        try (ExecutorService executor = Executors.newThreadPerTaskExecutor(
-                Thread.ofVirtual().name("operation-", 0).factory())) {
+        try (ExecutorService executor = scheduler.executor("operation")) {
             for (int worker = 0; worker < Math.min(maxInFlight, items.size()); worker++) {
                 executor.execute(() -> {
                     int i = next.getAndIncrement();

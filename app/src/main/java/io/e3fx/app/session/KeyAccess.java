@@ -6,6 +6,7 @@ import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
 import io.e3fx.launcher.client.Listing;
 import io.e3fx.launcher.client.Mutation;
+import io.e3fx.launcher.client.Scheduler;
 import io.e3fx.launcher.client.Ttl;
 import io.e3fx.launcher.client.Write;
 import java.time.Instant;
@@ -69,7 +70,8 @@ public interface KeyAccess {
      * @param sink receives the results of each request, possibly on several threads
      */
     default void apply(Mutation mutation, int maxInFlight, BooleanSupplier isStopped, Consumer<List<GroupWrite>> sink) {
-        new SingleWrites(this, (_, write) -> write(write), isStopped, sink).apply(mutation, maxInFlight);
+        new SingleWrites(this, (_, write) -> write(write), isStopped, sink)
+                .apply(mutation, maxInFlight, Scheduler.SYSTEM);
     }
 
     /** Absent for the v2 API, which has neither revisions nor transactions. */

@@ -94,7 +94,7 @@ public final class Keyspaces implements AutoCloseable {
         Thread running = counters.get(api);
         if (!isClosed && !disabled.contains(api) && (running == null || !running.isAlive())) {
             ClusterAccess access = opened.getOrDefault(api, trigger).session.access();
-            counters.put(api, Thread.ofVirtual().name("key-count-" + api).start(() -> count(access.with(api))));
+            counters.put(api, access.scheduler().start("key-count-" + api, () -> count(access.with(api))));
         }
     }
 
@@ -110,7 +110,7 @@ public final class Keyspaces implements AutoCloseable {
             while (true) {
                 useEndpoints(client);
                 update(api, counter);
-                Thread.sleep(TICK);
+                access.scheduler().sleep(TICK);
             }
         } catch (RefusedException _) {
             report(api, Optional.empty());
@@ -180,7 +180,7 @@ public final class Keyspaces implements AutoCloseable {
                 feed.accept(update);
                 observe(update);
             };
-            this.session = new Session(access, observed, members, requests, this::share, clock);
+            this.session = new Session(access, observed, members, requests, this::share);
         }
 
         private void observe(WatchUpdate update) {

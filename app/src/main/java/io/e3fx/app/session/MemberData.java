@@ -29,8 +29,8 @@ public record MemberData(Endpoint endpoint, long revision, KeyAccess keys) {
 
     static Source source(V3Client client, ClusterAccess access, ClusterIdentity cluster) {
         return () -> {
-            List<Result<MemberData>> results =
-                    FanOut.poll(client.endpoints(), endpoint -> read(client.via(endpoint), access, cluster));
+            List<Result<MemberData>> results = FanOut.poll(
+                    access.scheduler(), client.endpoints(), endpoint -> read(client.via(endpoint), access, cluster));
             return results.stream()
                     .flatMap(
                             result -> result instanceof Result.Done(MemberData data) ? Stream.of(data) : Stream.empty())

@@ -153,7 +153,8 @@ final class MemberLocator {
             List<Endpoint> unchecked = addresses.stream()
                     .filter(address -> !admitted.contains(address))
                     .toList();
-            List<TwinCheck.Verdict> verdicts = FanOut.poll(unchecked, address -> twins.check(reference.get(), address));
+            List<TwinCheck.Verdict> verdicts =
+                    FanOut.poll(access.scheduler(), unchecked, address -> twins.check(reference.get(), address));
             hasFoundTwin |= verdicts.contains(TwinCheck.Verdict.TWIN);
             for (int i = 0; i < unchecked.size(); i++) {
                 if (!hasFoundTwin && verdicts.get(i) == TwinCheck.Verdict.PLAUSIBLE) {
@@ -175,7 +176,7 @@ final class MemberLocator {
                 .distinct()
                 .filter(address -> !responses.containsKey(address))
                 .toList();
-        FanOut.poll(pending, address -> Map.entry(address, prober.probe(address)))
+        FanOut.poll(access.scheduler(), pending, address -> Map.entry(address, prober.probe(address)))
                 .forEach(entry -> responses.put(entry.getKey(), entry.getValue()));
     }
 

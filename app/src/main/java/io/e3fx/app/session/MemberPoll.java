@@ -105,7 +105,7 @@ final class MemberPoll implements Runnable {
                 List<?> now = List.of(view.etcdIndex(), standings(view));
                 quietRounds = now.equals(before) ? quietRounds + 1 : 0;
                 before = now;
-                Thread.sleep(quietRounds < QUIET_ROUNDS ? PAUSE : QUIET_PAUSE);
+                access.scheduler().sleep(quietRounds < QUIET_ROUNDS ? PAUSE : QUIET_PAUSE);
             }
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();

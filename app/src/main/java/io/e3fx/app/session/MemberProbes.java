@@ -123,6 +123,7 @@ final class MemberProbes implements ClusterMaintenance.Quotas {
     Optional<String> readMetrics(Endpoint member, Duration timeout) throws InterruptedException {
         ClientLimits usual = ClientLimits.defaults();
         ClientOptions options = ClientOptions.defaults()
+                .in(access.environment())
                 .withTunnel(access.tunnel())
                 .withListener(listener)
                 .withLimits(new ClientLimits(

@@ -1,5 +1,6 @@
 package io.e3fx.app.session;
 
+import io.e3fx.launcher.client.Scheduler;
 import java.time.Duration;
 import java.util.function.Consumer;
 
@@ -27,14 +28,10 @@ public final class Polling {
     }
 
     /** Runs a loop until it returns or the thread is interrupted, and restarts it after each exception. */
-    static void supervise(Runnable loop, Consumer<Problem> failed) {
-        supervise(loop, failed, RESTART_PAUSE);
-    }
-
-    static void supervise(Runnable loop, Consumer<Problem> failed, Duration pause) {
+    static void supervise(Scheduler scheduler, Runnable loop, Consumer<Problem> failed) {
         try {
             while (!completes(loop, failed)) {
-                Thread.sleep(pause);
+                scheduler.sleep(RESTART_PAUSE);
             }
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();

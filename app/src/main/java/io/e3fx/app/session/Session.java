@@ -11,6 +11,7 @@ import io.e3fx.launcher.client.Credentials;
 import io.e3fx.launcher.client.Endpoint;
 import io.e3fx.launcher.client.EtcdException;
 import io.e3fx.launcher.client.KeyHistory;
+import io.e3fx.launcher.client.Scheduler;
 import io.e3fx.launcher.client.SubtreeListing;
 import io.e3fx.launcher.client.http.RawReply;
 import io.e3fx.launcher.client.http.RawRequest;
@@ -18,13 +19,11 @@ import io.e3fx.launcher.client.v2.V2Client;
 import io.e3fx.launcher.client.v3.V3Client;
 import io.e3fx.launcher.usage.ClusterScan;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -65,9 +64,8 @@ public final class Session implements KeyspaceSession, RawRequests {
             ClusterAccess access,
             Consumer<? super WatchUpdate> feed,
             Consumer<? super ClusterView> members,
-            Consumer<? super LoggedRequest> requests,
-            InstantSource clock) {
-        this(access, feed, members, requests, _ -> {}, clock);
+            Consumer<? super LoggedRequest> requests) {
+        this(access, feed, members, requests, _ -> {});
     }
 
     /** The same, with a listener for the standings that each poll of the members finds. */
@@ -76,10 +74,10 @@ public final class Session implements KeyspaceSession, RawRequests {
             Consumer<? super WatchUpdate> feed,
             Consumer<? super ClusterView> members,
             Consumer<? super LoggedRequest> requests,
-            Consumer<Map<Endpoint, Standing>> standings,
-            InstantSource clock) {
+            Consumer<Map<Endpoint, Standing>> standings) {
+        Scheduler clock = access.scheduler();
         this.access = access;
-        this.cluster = new ClusterIdentity(access.startToAsk());
+        this.cluster = access.newIdentity();
         this.writeRule = new ConnectionWriteRule(access.writing());
         ClientOptions options = access.options(cluster).withWriting(writeRule);
         RequestLog actions = new RequestLog(LoggedRequest.Origin.ACTION, clock, requests);
@@ -105,8 +103,7 @@ public final class Session implements KeyspaceSession, RawRequests {
                         .withWriting(writeRule)
                         .withLimits(ClientLimits.defaults().withTimeouts(POLL_CONNECT, POLL_ANSWER)),
                 cluster);
-        this.executor = Executors.newThreadPerTaskExecutor(
-                Thread.ofVirtual().name("session-", 0).factory());
+        this.executor = clock.executor("session");
         this.watch = new WatchLoop(client, access.start(), cluster, feed, clock);
         this.keys = new EtcdKeys(client, access, cluster, watch::restart);
         this.probes =
@@ -123,9 +120,10 @@ public final class Session implements KeyspaceSession, RawRequests {
                 probing.andThen(members),
                 standings.andThen(this::use));
         this.loops = List.of(
-                () -> Polling.supervise(watch, problem -> feed.accept(new WatchUpdate.Stale(problem, clock.instant()))),
                 () -> Polling.supervise(
-                        poll, problem -> members.accept(new ClusterView(List.of(), Optional.of(problem)))));
+                        clock, watch, problem -> feed.accept(new WatchUpdate.Stale(problem, clock.instant()))),
+                () -> Polling.supervise(
+                        clock, poll, problem -> members.accept(new ClusterView(List.of(), Optional.of(problem)))));
         this.tunnel = access.hold();
     }
 
@@ -185,10 +183,10 @@ public final class Session implements KeyspaceSession, RawRequests {
 
     @Override
     public RunResult run(RawRequest request) {
-        long began = System.nanoTime();
+        long began = access.scheduler().nanoTime();
         try {
             RawReply reply = send(request);
-            return new RunResult.Answered(reply, Duration.ofNanos(System.nanoTime() - began));
+            return new RunResult.Answered(reply, access.scheduler().since(began));
         } catch (EtcdException failure) {
             return new RunResult.NotAnswered(Problem.of(failure));
         } catch (InterruptedException _) {
@@ -240,7 +238,7 @@ public final class Session implements KeyspaceSession, RawRequests {
     @Override
     public Optional<ClusterScan> usageScan() {
         return client instanceof V3Client v3
-                ? Optional.of(new ClusterScan(v3, probes::readQuota, Thread::sleep))
+                ? Optional.of(new ClusterScan(v3, probes::readQuota, access.scheduler()::sleep))
                 : Optional.empty();
     }
 
@@ -257,7 +255,7 @@ public final class Session implements KeyspaceSession, RawRequests {
     @Override
     public Optional<ClusterLeases> leases() {
         return client instanceof V3Client actions && pollClient instanceof V3Client polls
-                ? Optional.of(new ClusterLeases(actions.leases(), polls.leases()))
+                ? Optional.of(new ClusterLeases(actions.leases(), polls.leases(), access.scheduler()))
                 : Optional.empty();
     }
 

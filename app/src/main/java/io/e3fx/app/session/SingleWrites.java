@@ -4,6 +4,7 @@ import io.e3fx.launcher.client.ErrorCode;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
 import io.e3fx.launcher.client.Mutation;
+import io.e3fx.launcher.client.Scheduler;
 import io.e3fx.launcher.client.Write;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -50,7 +51,7 @@ public final class SingleWrites {
     }
 
     /** Sends the writes and waits for their results. */
-    public void apply(Mutation mutation, int maxInFlight) {
+    public void apply(Mutation mutation, int maxInFlight, Scheduler scheduler) {
         List<Step> created = new ArrayList<>();
         List<Step> removed = new ArrayList<>();
         List<List<Step>> byPosition = new ArrayList<>();
@@ -71,9 +72,9 @@ public final class SingleWrites {
                 Comparator.comparing(step -> step.write().key());
         created.sort(parentsFirst);
         removed.sort(parentsFirst.reversed());
-        InFlight.each(created, 1, isStopped, this::send);
-        byPosition.forEach(phase -> InFlight.each(phase, maxInFlight, isStopped, this::send));
-        InFlight.each(removed, 1, isStopped, this::send);
+        InFlight.each(scheduler, created, 1, isStopped, this::send);
+        byPosition.forEach(phase -> InFlight.each(scheduler, phase, maxInFlight, isStopped, this::send));
+        InFlight.each(scheduler, removed, 1, isStopped, this::send);
     }
 
     private void send(Step step) {

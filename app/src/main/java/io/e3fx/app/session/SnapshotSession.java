@@ -3,7 +3,8 @@ package io.e3fx.app.session;
 import com.google.protobuf.ByteString;
 import io.e3fx.launcher.client.ApiVersion;
 import io.e3fx.launcher.client.ClusterClient;
-import io.e3fx.launcher.client.ClusterIdentity;
+import io.e3fx.launcher.client.Environment;
+import io.e3fx.launcher.client.Scheduler;
 import io.e3fx.launcher.client.v3.V3Client;
 import io.e3fx.snapshot.SnapshotFile;
 import io.e3fx.snapshot.SnapshotIndex;
@@ -30,7 +31,7 @@ public final class SnapshotSession implements KeyspaceSession {
     private final KeyAccess keys;
     private volatile Consumer<? super WatchUpdate> feed = _ -> {};
 
-    private SnapshotSession(Path path, SnapshotIndex index, char separator) {
+    private SnapshotSession(Path path, SnapshotIndex index, char separator, Scheduler scheduler) {
         this.index = index;
         SnapshotFile file = index.file();
         long revision = file.info().revision();
@@ -43,8 +44,10 @@ public final class SnapshotSession implements KeyspaceSession {
                 index.count(all, all, revision),
                 file.hasHash(),
                 file.laterWrites());
-        access =
-                ClusterAccess.of(List.of(V3Client.SNAPSHOT)).with(ApiVersion.V3).withSeparator(separator);
+        access = ClusterAccess.of(List.of(V3Client.SNAPSHOT))
+                .with(ApiVersion.V3)
+                .withSeparator(separator)
+                .in(new Environment(scheduler, Optional.empty()));
         writeRule = new ConnectionWriteRule(ConnectionWriteRule.State.SNAPSHOT);
         client = Clients.ofSnapshot(index, access.anyCluster().withWriting(writeRule));
         keys = keysOf(client);
@@ -57,11 +60,11 @@ public final class SnapshotSession implements KeyspaceSession {
      * @param progress receives the completed share, from 0 to 1, very often and on the calling thread
      * @throws io.e3fx.snapshot.SnapshotException if the file is not a usable snapshot
      */
-    public static SnapshotSession open(Path path, char separator, DoubleConsumer progress)
+    public static SnapshotSession open(Path path, char separator, Scheduler scheduler, DoubleConsumer progress)
             throws IOException, InterruptedException {
         Runtime jvm = Runtime.getRuntime();
         long freeBytes = jvm.maxMemory() - jvm.totalMemory() + jvm.freeMemory();
-        return new SnapshotSession(path, SnapshotIndex.open(path, freeBytes / 2, progress), separator);
+        return new SnapshotSession(path, SnapshotIndex.open(path, freeBytes / 2, progress), separator, scheduler);
     }
 
     /** Hands this session to one page, which closes it. */
@@ -133,7 +136,7 @@ public final class SnapshotSession implements KeyspaceSession {
 
     @Override
     public Optional<ClusterLeases> leases() {
-        return Optional.of(new ClusterLeases(client.leases(), client.leases()));
+        return Optional.of(new ClusterLeases(client.leases(), client.leases(), access.scheduler()));
     }
 
     @Override
@@ -164,6 +167,6 @@ public final class SnapshotSession implements KeyspaceSession {
     }
 
     private KeyAccess keysOf(ClusterClient reader) {
-        return new EtcdKeys(reader, access, new ClusterIdentity(access.startToAsk()), () -> {});
+        return new EtcdKeys(reader, access, access.newIdentity(), () -> {});
     }
 }

@@ -47,7 +47,7 @@ final class TlsProbe {
      */
     TlsProbe(ClusterAccess access, Duration limit, InstantSource clock) {
         this.context = access.tls().map(ClusterAccess.Tls::context);
-        this.tunnel = access.tunnel();
+        this.tunnel = access.environment().network().map(Tunnel.class::cast).or(access::tunnel);
         this.limit = limit;
         this.clock = clock;
     }

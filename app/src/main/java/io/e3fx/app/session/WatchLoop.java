@@ -10,9 +10,9 @@ import io.e3fx.launcher.client.Event;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.RefusedException;
 import io.e3fx.launcher.client.Reply;
+import io.e3fx.launcher.client.Scheduler;
 import io.e3fx.launcher.client.WatchStream;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -35,7 +35,7 @@ final class WatchLoop implements Runnable, AutoCloseable {
     private final ClusterIdentity cluster;
     private final Semaphore restarts = new Semaphore(0);
     private final Consumer<? super WatchUpdate> sink;
-    private final InstantSource clock;
+    private final Scheduler clock;
     private volatile @Nullable WatchStream current;
     private volatile Optional<Problem> reasonToLeave = Optional.empty();
     private volatile boolean isLeaderless;
@@ -58,7 +58,7 @@ final class WatchLoop implements Runnable, AutoCloseable {
             Key directory,
             ClusterIdentity cluster,
             Consumer<? super WatchUpdate> sink,
-            InstantSource clock) {
+            Scheduler clock) {
         this.client = client;
         this.directory = directory;
         this.cluster = cluster;
@@ -93,7 +93,7 @@ final class WatchLoop implements Runnable, AutoCloseable {
                     restarts.acquire();
                     isSuspended = false;
                 } else {
-                    Thread.sleep(pause);
+                    clock.sleep(pause);
                 }
             }
         } catch (InterruptedException _) {

@@ -250,7 +250,7 @@ public final class ClusterViewModel implements ShownCluster, AutoCloseable {
     public void close() {
         subscriptions.close();
         tasks.close();
-        Thread.ofVirtual().start(session::close);
+        background.scheduler().start("session-close", session::close);
     }
 
     /** The member at this address, by its name if that is known. */

@@ -237,7 +237,7 @@ final class ConnectionCommands implements WelcomePage.Connecting {
     /** Absent when its files can't be read, or something else in it is wrong. */
     private Optional<ClusterAccess> access(Connection connection) {
         try {
-            ClusterAccess access = connection.form().access(tunnels);
+            ClusterAccess access = connection.form().access(tunnels).in(context.environment());
             return Optional.of(connection.api().map(access::with).orElse(access));
         } catch (ConnectForm.WrongException _) {
             return Optional.empty();
@@ -259,7 +259,7 @@ final class ConnectionCommands implements WelcomePage.Connecting {
         ConnectDialog dialog = new ConnectDialog(
                 host.window(),
                 context.background(),
-                context.clock(),
+                context.environment(),
                 tunnels,
                 context.texts(),
                 context.sentences(),

@@ -58,7 +58,7 @@ public final class MainWindow implements PagesHost, AutoCloseable {
     private final LocalCommands local;
     private final Theme theme;
     private final SettingsStore memory;
-    private final Toasts toasts = new Toasts();
+    private final Toasts toasts;
     private final StatusLine statusLine;
     private final NoticeLine notices;
     private final ConnectionCommands connections;
@@ -71,6 +71,7 @@ public final class MainWindow implements PagesHost, AutoCloseable {
     /** Builds the window in the stage; {@link #show()} shows it. */
     public MainWindow(Stage stage, LocalClusters clusters, Theme theme, SettingsStore memory, PageContext context) {
         this.stage = stage;
+        this.toasts = new Toasts(context.clock());
         this.clusters = clusters;
         this.local = new LocalCommands(clusters, place(), this, context.background(), context.texts());
         this.theme = theme;
@@ -125,7 +126,7 @@ public final class MainWindow implements PagesHost, AutoCloseable {
         clusters.onEach(cluster -> subscriptions.add(LocalNotifications.tell(
                 cluster, this, () -> tabs.isWelcome() && welcome.shows(cluster), context.texts())));
         clusters.onEach(cluster -> subscriptions.add(cluster.keepRunningWhen(memory.keepsClustersRunningProperty())));
-        Ticking ticking = new Ticking(TICK, () -> {
+        Ticking ticking = new Ticking(context.clock(), TICK, () -> {
             workspace().ifPresent(Workspace::recover);
             showStatus();
         });
@@ -151,7 +152,10 @@ public final class MainWindow implements PagesHost, AutoCloseable {
 
             @Override
             public void show(String title, List<Endpoint> endpoints, MemberActions actions) {
-                openLocal(title, ClusterAccess.of(endpoints).withSeparator(memory.separator()), actions);
+                openLocal(
+                        title,
+                        ClusterAccess.of(endpoints).in(context.environment()).withSeparator(memory.separator()),
+                        actions);
             }
 
             @Override
@@ -198,7 +202,7 @@ public final class MainWindow implements PagesHost, AutoCloseable {
 
     /** Shows the cluster at these addresses, which asks for nobody's name. */
     public void openRemote(List<Endpoint> endpoints) {
-        openRemote(ClusterAccess.of(endpoints).withSeparator(memory.separator()));
+        openRemote(ClusterAccess.of(endpoints).in(context.environment()).withSeparator(memory.separator()));
     }
 
     /** Shows a snapshot, a member's database or a data directory in a read-only tab. */

@@ -2,26 +2,30 @@ package io.e3fx.app.shell;
 
 import atlantafx.base.controls.Notification;
 import atlantafx.base.theme.Styles;
+import io.e3fx.app.fx.Ticking;
 import io.e3fx.icons.Icon;
-import javafx.animation.PauseTransition;
+import io.e3fx.launcher.client.Scheduler;
+import java.time.Duration;
 import javafx.geometry.Pos;
 import javafx.scene.control.Button;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
-import javafx.util.Duration;
 
 /** Remarks at the lower right that go away by themselves, three at most. */
 final class Toasts extends VBox {
 
-    private static final Duration SHORT = Duration.seconds(3);
-    private static final Duration LONG = Duration.seconds(12);
+    private static final Duration SHORT = Duration.ofSeconds(3);
+    private static final Duration LONG = Duration.ofSeconds(12);
 
     /** What is offered has to be read, thought about and reached. */
-    private static final Duration OFFERED = Duration.seconds(10);
+    private static final Duration OFFERED = Duration.ofSeconds(10);
 
     private static final int MOST = 3;
 
-    Toasts() {
+    private final Scheduler scheduler;
+
+    Toasts(Scheduler scheduler) {
+        this.scheduler = scheduler;
         getStyleClass().add("toasts");
         setAlignment(Pos.BOTTOM_RIGHT);
         setPickOnBounds(false);
@@ -63,16 +67,16 @@ final class Toasts extends VBox {
         while (getChildren().size() > MOST) {
             getChildren().removeFirst();
         }
-        PauseTransition end = new PauseTransition(time);
-        end.setOnFinished(_ -> getChildren().remove(toast));
-        toast.hoverProperty().subscribe(isHovering -> {
-            if (isHovering) {
-                end.pause();
+        Ticking end = new Ticking(scheduler, time, () -> getChildren().remove(toast));
+        Runnable update = () -> {
+            if (toast.isHover() || toast.getParent() == null) {
+                end.stop();
             } else {
                 end.play();
             }
-        });
-        end.play();
+        };
+        toast.hoverProperty().subscribe((_, _) -> update.run());
+        toast.parentProperty().subscribe(_ -> update.run());
         return toast;
     }
 }

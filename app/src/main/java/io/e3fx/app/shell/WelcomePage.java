@@ -263,9 +263,9 @@ final class WelcomePage extends ScrollPane implements AutoCloseable {
     }
 
     /** A cluster with the API that it is best shown by; absent when there is no connection. */
-    private static Optional<ClusterAccess> search(String text) throws InterruptedException {
+    private Optional<ClusterAccess> search(String text) throws InterruptedException {
         try {
-            ClusterAccess access = ConnectForm.of(text).access();
+            ClusterAccess access = ConnectForm.of(text).access().in(context.environment());
             return ApiSearch.of(access).map(access::with);
         } catch (ConnectForm.WrongException _) {
             return Optional.empty();

@@ -327,7 +327,7 @@ public final class Workspace extends BorderPane implements AutoCloseable {
                 context.clock(),
                 editor()::reload,
                 (key, change) -> safeguard.beforeDetaching(List.of(key), change));
-        TtlPane pane = new TtlPane(model, context.texts(), context.sentences(), cluster.leaseClock());
+        TtlPane pane = new TtlPane(model, context.texts(), context.sentences(), cluster.leaseClock(), context.clock());
         cluster.session().leases().ifPresent(leases -> pane.showLeases(leases, context.background(), this::showLease));
         if (isSnapshot()) {
             pane.showStoredTtl();

@@ -32,7 +32,7 @@ public final class OpenSnapshotDialog extends RequestDialog {
     private final Consumer<SnapshotSession> show;
     private final PathField path;
     private final ProgressBar progress = new ProgressBar(0);
-    private final Ticking ticking = new Ticking(TICK, this::showProgress);
+    private final Ticking ticking;
     private volatile double completedShare;
     private Subscription opening = Subscription.EMPTY;
 
@@ -52,6 +52,7 @@ public final class OpenSnapshotDialog extends RequestDialog {
                 texts.get("cancel"));
         this.separator = separator;
         this.background = background;
+        this.ticking = new Ticking(background.scheduler(), TICK, this::showProgress);
         this.texts = texts;
         this.show = show;
         path = new PathField("snapshot-path", texts);
@@ -117,7 +118,8 @@ public final class OpenSnapshotDialog extends RequestDialog {
                     texts.get(Files.isDirectory(file) ? "snapshot.error.directory" : "snapshot.error.missing"));
         }
         try {
-            opened.complete(SnapshotSession.open(file, separator, share -> completedShare = share));
+            opened.complete(
+                    SnapshotSession.open(file, separator, background.scheduler(), share -> completedShare = share));
             return Optional.empty();
         } catch (SnapshotException e) {
             return Optional.of(texts.get("snapshot.error." + e.reason()));

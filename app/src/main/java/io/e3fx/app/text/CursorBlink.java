@@ -1,6 +1,7 @@
 package io.e3fx.app.text;
 
 import io.e3fx.app.fx.Ticking;
+import io.e3fx.launcher.client.Scheduler;
 import java.time.Duration;
 import javafx.scene.Node;
 
@@ -15,7 +16,7 @@ final class CursorBlink {
     CursorBlink(Node caret) {
         this.caret = caret;
         caret.setVisible(false);
-        blinking = new Ticking(HALF, () -> caret.setVisible(!caret.isVisible()));
+        blinking = new Ticking(Scheduler.SYSTEM, HALF, () -> caret.setVisible(!caret.isVisible()));
     }
 
     /** Shows the cursor from now on, steady or blinking, or hides it. */

@@ -5,14 +5,13 @@ import io.e3fx.app.session.Problem;
 import io.e3fx.app.session.Result;
 import io.e3fx.app.session.WriteProbe;
 import io.e3fx.launcher.client.Endpoint;
+import io.e3fx.launcher.client.Scheduler;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -27,18 +26,18 @@ final class ProbeLoop implements AutoCloseable {
     private static final int MAX_BUFFERED = 4_096;
 
     private final WriteProbe probe;
-    private final InstantSource clock;
+    private final Scheduler clock;
     private final ProbeSchedule schedule = new ProbeSchedule();
     private final List<ProbeEvent> buffer = new ArrayList<>();
-    private final ExecutorService threads = Executors.newThreadPerTaskExecutor(
-            Thread.ofVirtual().name("write-probe-", 0).factory());
+    private final ExecutorService threads;
     private Optional<Problem> rejection = Optional.empty();
     private int inFlight;
     private int turn;
 
-    ProbeLoop(WriteProbe probe, InstantSource clock) {
+    ProbeLoop(WriteProbe probe, Scheduler clock) {
         this.probe = probe;
         this.clock = clock;
+        this.threads = clock.executor("write-probe");
     }
 
     void start() {
@@ -78,7 +77,10 @@ final class ProbeLoop implements AutoCloseable {
                 Instant now = clock.instant();
                 Duration remaining = inFlight < MAX_IN_FLIGHT ? schedule.remaining(now) : ProbeSchedule.FAST;
                 if (remaining.isPositive()) {
-                    TimeUnit.NANOSECONDS.timedWait(this, remaining.toNanos());
+                    var _ = clock.await(remaining, nanos -> {
+                        TimeUnit.NANOSECONDS.timedWait(this, nanos);
+                        return Optional.empty();
+                    });
                 } else {
                     sendNext(now);
                 }

@@ -3,8 +3,8 @@ package io.e3fx.app.timeline;
 import io.e3fx.app.members.MembersViewModel;
 import io.e3fx.app.session.KeyspaceSession;
 import io.e3fx.app.session.Problem;
+import io.e3fx.launcher.client.Scheduler;
 import java.time.Instant;
-import java.time.InstantSource;
 import java.util.Optional;
 import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.ObjectProperty;
@@ -19,7 +19,7 @@ import javafx.util.Subscription;
  */
 public final class TimelineViewModel implements AutoCloseable {
 
-    private final InstantSource clock;
+    private final Scheduler clock;
     private final History history = new History();
     private final BooleanProperty probing = new SimpleBooleanProperty();
     private final ObjectProperty<Instant> updated;
@@ -34,7 +34,7 @@ public final class TimelineViewModel implements AutoCloseable {
      *
      * @param isLocal whether this app runs the cluster; only then is the write probe enabled by default
      */
-    public TimelineViewModel(boolean isLocal, InstantSource clock) {
+    public TimelineViewModel(boolean isLocal, Scheduler clock) {
         this.clock = clock;
         updated = new SimpleObjectProperty<>(clock.instant());
         probing.set(isLocal);

@@ -15,6 +15,7 @@ import io.e3fx.launcher.client.Credentials;
 import io.e3fx.launcher.client.Permission;
 import io.e3fx.launcher.client.Permission.Access;
 import io.e3fx.launcher.client.Permission.Keys;
+import io.e3fx.launcher.client.Scheduler;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -53,7 +54,8 @@ class AccountsViewTest {
         // What is read again later waits on a thread of its own.
         model = new AccountsViewModel(
                 cluster.accounts("root"),
-                new Background(work -> Thread.ofVirtual().start(work), new FxMailbox(Platform::runLater)));
+                new Background(
+                        work -> Thread.ofVirtual().start(work), new FxMailbox(Scheduler.SYSTEM, Platform::runLater)));
         view = new AccountsView(model, texts, new ProblemTexts(texts::get), asked::add);
         stage.setScene(new Scene(view, 1100, 600));
         stage.show();

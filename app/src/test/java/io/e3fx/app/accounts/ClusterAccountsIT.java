@@ -24,7 +24,6 @@ import io.e3fx.launcher.client.Permission.Keys;
 import io.e3fx.launcher.client.Role;
 import io.e3fx.launcher.client.User;
 import java.nio.file.Path;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -80,7 +79,7 @@ class ClusterAccountsIT {
     }
 
     private ClusterAccounts accounts(ClusterAccess access) {
-        Session session = new Session(access, _ -> {}, _ -> {}, sent::add, InstantSource.system());
+        Session session = new Session(access, _ -> {}, _ -> {}, sent::add);
         sessions.add(session);
         return session.accounts().orElseThrow();
     }

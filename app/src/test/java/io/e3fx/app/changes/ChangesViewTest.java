@@ -13,6 +13,7 @@ import io.e3fx.app.session.ProblemTexts;
 import io.e3fx.app.terminal.RequestText.Program;
 import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.Key;
+import io.e3fx.launcher.client.Scheduler;
 import io.e3fx.launcher.client.Ttl;
 import io.e3fx.launcher.client.Write;
 import java.time.Instant;
@@ -31,13 +32,9 @@ import org.testfx.framework.junit5.Start;
 @ExtendWith(FxExtension.class)
 class ChangesViewTest implements ChangesView.Actions {
 
-    private final Background background = new Background(Runnable::run, new FxMailbox(Runnable::run));
+    private final Background background = new Background(Runnable::run, new FxMailbox(Scheduler.SYSTEM, Runnable::run));
     private final ChangesViewModel model = new ChangesViewModel(
-            new FakeKeys(),
-            new TasksViewModel(background, () -> Instant.EPOCH),
-            background,
-            () -> Instant.EPOCH,
-            _ -> {});
+            new FakeKeys(), new TasksViewModel(background, () -> Instant.EPOCH), background, Scheduler.SYSTEM, _ -> {});
     private final List<String> taken = new ArrayList<>();
     private ChangesView view;
 

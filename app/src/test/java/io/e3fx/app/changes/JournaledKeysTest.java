@@ -20,6 +20,7 @@ import io.e3fx.launcher.client.Ttl;
 import io.e3fx.launcher.client.Write;
 import io.e3fx.launcher.client.http.RawReply;
 import io.e3fx.launcher.client.http.RawRequest;
+import io.e3fx.testkit.VirtualScheduler;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -31,15 +32,15 @@ import org.junit.jupiter.api.Test;
 /** What the journal remembers, and how undoing and redoing compare before they write. */
 class JournaledKeysTest {
 
-    private static final Instant NOON = Instant.parse("2026-01-01T12:00:00Z");
+    private static final Instant NOON = new VirtualScheduler().instant();
     private static final JournalLimits LIMITS = new JournalLimits(3, 100, new SubtreeReader.Bounds(4, 50));
 
     private final FakeKeys cluster = new FakeKeys();
     private final List<Event> told = new ArrayList<>();
     private final JournalKeeper keeper = new JournalKeeper(LIMITS, () -> {});
     private final OwnWrites own = new OwnWrites(3);
-    private Instant now = NOON;
-    private final JournaledKeys keys = new JournaledKeys(cluster, keeper, LIMITS, () -> now, told::add, own);
+    private final VirtualScheduler clock = new VirtualScheduler();
+    private final JournaledKeys keys = new JournaledKeys(cluster, keeper, LIMITS, clock, told::add, own);
 
     @Test
     void aSaveIsTakenBackAndDoneAgainByComparing() {
@@ -247,7 +248,7 @@ class JournaledKeysTest {
     void aTimeToLiveComesBackWithWhatIsLeftOfIt() {
         keys.create(Key.of("/k"), Bytes.of("1"), new Ttl.Seconds(60));
         keys.save(Key.of("/k"), Bytes.of("1"), Ttl.NONE, index("/k"));
-        now = NOON.plusSeconds(20);
+        clock.advance(Duration.ofSeconds(20));
         assertThat(undo().isAllDone()).isTrue();
         assertThat(cluster.takeWrites().getLast())
                 .isInstanceOfSatisfying(
@@ -260,7 +261,7 @@ class JournaledKeysTest {
         keys.create(Key.of("/k"), Bytes.of("1"), new Ttl.Seconds(60));
         Ttl.Unchanged same = new Ttl.Unchanged(Optional.of(new Ttl.Seconds(60)));
         keys.save(Key.of("/k"), Bytes.of("2"), same, index("/k"));
-        now = NOON.plusSeconds(90);
+        clock.advance(Duration.ofSeconds(90));
         assertThat(undo().isAllDone()).as("somebody has renewed it").isTrue();
         assertThat(cluster.takeWrites().getLast())
                 .isInstanceOfSatisfying(
@@ -271,7 +272,7 @@ class JournaledKeysTest {
     void whatWouldHaveExpiredByNowIsNotBroughtBack() {
         keys.create(Key.of("/k"), Bytes.of("1"), new Ttl.Seconds(60));
         keys.write(new Write.DeleteIf(Key.of("/k"), Condition.prevIndex(index("/k"))));
-        now = NOON.plusSeconds(60);
+        clock.advance(Duration.ofSeconds(60));
         assertThat(undo().failures()).containsExactly(new TaskFailure.Impossible(Key.of("/k"), UndoRefusal.EXPIRED));
     }
 
@@ -280,7 +281,7 @@ class JournaledKeysTest {
         cluster.mkdir("/d");
         keys.write(new Write.UpdateDirectory(Key.of("/d"), new Ttl.Seconds(60)));
         keys.write(new Write.UpdateDirectory(Key.of("/d"), new Ttl.Seconds(90)));
-        now = NOON.plusSeconds(10);
+        clock.advance(Duration.ofSeconds(10));
         assertThat(undo().isAllDone()).isTrue();
         assertThat(undo().isAllDone()).isTrue();
         assertThat(cluster.node("/d").flatMap(KeyNode::ttl)).isEmpty();

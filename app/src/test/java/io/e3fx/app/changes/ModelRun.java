@@ -29,12 +29,12 @@ import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
 import io.e3fx.launcher.client.Listing;
+import io.e3fx.launcher.client.Scheduler;
 import io.e3fx.launcher.client.Ttl;
 import io.e3fx.launcher.client.Write;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -61,7 +61,7 @@ final class ModelRun {
     private static final List<String> NAMES = List.of("", "/1", "/2", "/2/x", "/3", "/sub", "/sub/1", "/sub/2");
 
     private static final OperationLimits LIMITS = OperationLimits.defaults();
-    private static final InstantSource CLOCK = InstantSource.system();
+    private static final Scheduler CLOCK = Scheduler.SYSTEM;
 
     /** The groups that a journal entry may have, and the revision of its preview. */
     private record Recorded(List<List<Edit>> groups, long revision) {}
@@ -146,7 +146,7 @@ final class ModelRun {
         cluster.put(root + "/c/1", "leased", leases.getFirst());
         Path file = folder.resolve("backup.db");
         cluster.saveBackup(file);
-        try (SnapshotSession snapshot = SnapshotSession.open(file, '/', _ -> {})) {
+        try (SnapshotSession snapshot = SnapshotSession.open(file, '/', CLOCK, _ -> {})) {
             Backup backup = new Backup(snapshot, cluster.snapshot(root, 0).keys());
             runAwkwardCases(backup);
             runRandomOperations(backup);

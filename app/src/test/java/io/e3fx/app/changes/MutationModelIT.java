@@ -99,6 +99,6 @@ abstract class MutationModelIT {
                         Optional.empty(),
                         AddressMap.NONE)
                 .with(ApiVersion.V3);
-        return new Session(access, _ -> {}, _ -> {}, _ -> {}, InstantSource.system());
+        return new Session(access, _ -> {}, _ -> {}, _ -> {});
     }
 }

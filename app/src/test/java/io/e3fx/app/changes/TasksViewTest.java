@@ -7,6 +7,7 @@ import io.e3fx.app.fx.FxExtension;
 import io.e3fx.app.fx.FxMailbox;
 import io.e3fx.app.fx.Texts;
 import io.e3fx.app.session.ProblemTexts;
+import io.e3fx.launcher.client.Scheduler;
 import java.time.Instant;
 import java.util.List;
 import javafx.scene.Scene;
@@ -21,8 +22,8 @@ import org.testfx.framework.junit5.Start;
 @ExtendWith(FxExtension.class)
 class TasksViewTest {
 
-    private final TasksViewModel model =
-            new TasksViewModel(new Background(Runnable::run, new FxMailbox(Runnable::run)), () -> Instant.EPOCH);
+    private final TasksViewModel model = new TasksViewModel(
+            new Background(Runnable::run, new FxMailbox(Scheduler.SYSTEM, Runnable::run)), () -> Instant.EPOCH);
     private TasksView view;
 
     @Start

@@ -32,6 +32,7 @@ import io.e3fx.launcher.client.ClientOptions;
 import io.e3fx.launcher.client.Endpoint;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
+import io.e3fx.launcher.client.Scheduler;
 import io.e3fx.launcher.client.Ttl;
 import io.e3fx.launcher.client.Write;
 import io.e3fx.launcher.client.http.RawRequest;
@@ -39,7 +40,6 @@ import io.e3fx.launcher.client.v3.V3Client;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -65,7 +65,7 @@ import org.junit.jupiter.api.io.TempDir;
 abstract class V3WritesIT {
 
     private static final OperationLimits LIMITS = OperationLimits.defaults();
-    private static final InstantSource CLOCK = InstantSource.system();
+    private static final Scheduler CLOCK = Scheduler.SYSTEM;
     private static final Job.Monitor MONITOR = new Job.Monitor() {
         @Override
         public boolean isCancelled() {
@@ -527,7 +527,7 @@ abstract class V3WritesIT {
 
     private Session session(String url) {
         ClusterAccess access = ClusterAccess.of(Endpoint.parseList(url)).with(ApiVersion.V3);
-        return new Session(access, _ -> {}, _ -> {}, _ -> requestCount.incrementAndGet(), CLOCK);
+        return new Session(access, _ -> {}, _ -> {}, _ -> requestCount.incrementAndGet());
     }
 
     private static JournaledKeys journaled(Session of) {

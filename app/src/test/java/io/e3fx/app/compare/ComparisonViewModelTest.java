@@ -6,6 +6,7 @@ import io.e3fx.app.compare.ComparisonViewModel.State;
 import io.e3fx.app.compare.MergeText.Answer;
 import io.e3fx.app.fx.Background;
 import io.e3fx.app.fx.FxMailbox;
+import io.e3fx.launcher.client.Scheduler;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import org.junit.jupiter.api.Test;
@@ -13,8 +14,8 @@ import org.junit.jupiter.api.Test;
 class ComparisonViewModelTest {
 
     private final Deque<Runnable> work = new ArrayDeque<>();
-    private final Background later = new Background(work::add, new FxMailbox(Runnable::run));
-    private final Background now = new Background(Runnable::run, new FxMailbox(Runnable::run));
+    private final Background later = new Background(work::add, new FxMailbox(Scheduler.SYSTEM, Runnable::run));
+    private final Background now = new Background(Runnable::run, new FxMailbox(Scheduler.SYSTEM, Runnable::run));
 
     @Test
     void onlyTheLastQuestionIsAnswered() {

@@ -15,11 +15,12 @@ import io.e3fx.app.ssh.SshHost;
 import io.e3fx.app.ssh.SshPrompt;
 import io.e3fx.app.ssh.SshTunnels;
 import io.e3fx.launcher.client.Endpoint;
+import io.e3fx.launcher.client.Environment;
+import io.e3fx.launcher.client.Scheduler;
 import io.e3fx.launcher.client.tls.TlsFiles;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -48,7 +49,7 @@ import org.testfx.util.WaitForAsyncUtils;
 @ExtendWith(FxExtension.class)
 class ConnectDialogTest {
 
-    private final ExecutorService executor = Background.virtualThreads();
+    private final ExecutorService executor = Scheduler.SYSTEM.executor("test");
     private final List<ClusterAccess> opened = new ArrayList<>();
     private final List<Connection> saved = new ArrayList<>();
     private ConnectDialog dialog;
@@ -63,7 +64,7 @@ class ConnectDialogTest {
         dialog = new ConnectDialog(
                 stage,
                 new Background(executor, FxMailbox.onPulse()),
-                InstantSource.system(),
+                Environment.SYSTEM,
                 new SshTunnels(List.of("/nonexistent/ssh"), _ -> Optional.empty()),
                 texts,
                 new ProblemTexts(texts::get),

@@ -13,6 +13,7 @@ import io.e3fx.app.session.ProblemTexts;
 import io.e3fx.launcher.client.ApiVersion;
 import io.e3fx.launcher.client.Endpoint;
 import io.e3fx.launcher.client.Key;
+import io.e3fx.launcher.client.Scheduler;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -30,7 +31,7 @@ class DetailsViewTest {
     private static final Endpoint MEMBER = Endpoint.parse("http://127.0.0.1:2379");
 
     private final FakeKeys keys = new FakeKeys();
-    private final Background background = new Background(Runnable::run, new FxMailbox(Runnable::run));
+    private final Background background = new Background(Runnable::run, new FxMailbox(Scheduler.SYSTEM, Runnable::run));
     private final EditorViewModel model = new EditorViewModel(keys, background, () -> Instant.EPOCH);
 
     /** As wide as the details are at first in the smallest window. */
@@ -41,7 +42,8 @@ class DetailsViewTest {
                 new TtlViewModel(keys, background, () -> Instant.EPOCH, () -> {}, (_, change) -> change.run()),
                 texts,
                 new ProblemTexts(texts::get),
-                () -> Instant.EPOCH);
+                () -> Instant.EPOCH,
+                Scheduler.SYSTEM);
         ClusterAccess access = ClusterAccess.of(List.of(MEMBER)).with(ApiVersion.V3);
         DetailsView view =
                 new DetailsView(model, texts, ttl, Optional.empty(), access, List.of(), background.mailbox());

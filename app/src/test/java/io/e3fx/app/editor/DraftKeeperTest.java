@@ -8,6 +8,7 @@ import io.e3fx.app.keys.KeyNodes;
 import io.e3fx.app.session.FakeKeys;
 import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.Key;
+import io.e3fx.launcher.client.Scheduler;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 class DraftKeeperTest {
 
     private final FakeKeys keys = new FakeKeys();
-    private final Background background = new Background(Runnable::run, new FxMailbox(Runnable::run));
+    private final Background background = new Background(Runnable::run, new FxMailbox(Scheduler.SYSTEM, Runnable::run));
     private final List<List<String>> restored = new ArrayList<>();
     private final List<Drafts.Trouble> troubles = new CopyOnWriteArrayList<>();
 

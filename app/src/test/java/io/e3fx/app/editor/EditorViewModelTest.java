@@ -11,6 +11,7 @@ import io.e3fx.app.session.WriteResult;
 import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
+import io.e3fx.launcher.client.Scheduler;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,8 +22,8 @@ import org.junit.jupiter.api.Test;
 class EditorViewModelTest {
 
     private final FakeKeys keys = new FakeKeys();
-    private final EditorViewModel editor =
-            new EditorViewModel(keys, new Background(Runnable::run, new FxMailbox(Runnable::run)), () -> Instant.EPOCH);
+    private final EditorViewModel editor = new EditorViewModel(
+            keys, new Background(Runnable::run, new FxMailbox(Scheduler.SYSTEM, Runnable::run)), () -> Instant.EPOCH);
 
     @Test
     void aSaveReplacesWhatWasRead() {
@@ -40,7 +41,7 @@ class EditorViewModelTest {
         KeyNode directory = KeyNodes.directory("/large", 3);
         EditorViewModel knowing = new EditorViewModel(
                 keys,
-                new Background(Runnable::run, new FxMailbox(Runnable::run)),
+                new Background(Runnable::run, new FxMailbox(Scheduler.SYSTEM, Runnable::run)),
                 () -> Instant.EPOCH,
                 key -> Optional.of(directory).filter(known -> known.key().equals(key)));
         knowing.choose(Optional.of(Key.of("/large")));

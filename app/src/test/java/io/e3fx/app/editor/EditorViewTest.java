@@ -14,6 +14,7 @@ import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.Event;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
+import io.e3fx.launcher.client.Scheduler;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -35,7 +36,7 @@ import org.testfx.util.WaitForAsyncUtils;
 class EditorViewTest implements EditorActions {
 
     private final FakeKeys keys = new FakeKeys();
-    private final Background background = new Background(Runnable::run, new FxMailbox(Runnable::run));
+    private final Background background = new Background(Runnable::run, new FxMailbox(Scheduler.SYSTEM, Runnable::run));
     private final EditorViewModel model = new EditorViewModel(keys, background, () -> Instant.EPOCH);
     private final FakeOwnChanges own = new FakeOwnChanges();
     private EditorView view;

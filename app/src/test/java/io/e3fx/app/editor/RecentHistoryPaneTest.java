@@ -7,6 +7,7 @@ import io.e3fx.app.fx.FxExtension;
 import io.e3fx.app.fx.FxMailbox;
 import io.e3fx.app.fx.Texts;
 import io.e3fx.app.session.FakeVersions;
+import io.e3fx.launcher.client.Scheduler;
 import java.util.Deque;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import javafx.application.Platform;
@@ -31,7 +32,10 @@ class RecentHistoryPaneTest {
     @Start
     void start(Stage stage) {
         pane = new RecentHistoryPane(
-                past, new Background(work::add, new FxMailbox(Platform::runLater)), Texts.load(), () -> {});
+                past,
+                new Background(work::add, new FxMailbox(Scheduler.SYSTEM, Platform::runLater)),
+                Texts.load(),
+                () -> {});
         tab.getChildren().add(pane);
         stage.setScene(new Scene(new StackPane(tab), 300, 400));
         stage.show();

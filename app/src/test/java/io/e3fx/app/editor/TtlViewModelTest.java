@@ -12,6 +12,7 @@ import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.Condition;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
+import io.e3fx.launcher.client.Scheduler;
 import io.e3fx.launcher.client.Ttl;
 import io.e3fx.launcher.client.Write;
 import java.time.Duration;
@@ -29,7 +30,7 @@ class TtlViewModelTest {
     private final List<Runnable> unconfirmed = new ArrayList<>();
     private final TtlViewModel model = new TtlViewModel(
             keys,
-            new Background(Runnable::run, new FxMailbox(Runnable::run)),
+            new Background(Runnable::run, new FxMailbox(Scheduler.SYSTEM, Runnable::run)),
             () -> Instant.EPOCH.plusSeconds(20),
             reads::incrementAndGet,
             (_, change) -> unconfirmed.add(change));

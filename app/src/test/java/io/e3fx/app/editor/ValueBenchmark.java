@@ -16,6 +16,7 @@ import io.e3fx.app.value.ValueChoices;
 import io.e3fx.app.value.ValueContext;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
+import io.e3fx.launcher.client.Scheduler;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -49,7 +50,7 @@ class ValueBenchmark {
     private static final int SIZE = 1 << 20;
     private static final int GOAL_MILLIS = 100;
 
-    private final ExecutorService executor = Background.virtualThreads();
+    private final ExecutorService executor = Scheduler.SYSTEM.executor("test");
     private final Background background = new Background(executor, FxMailbox.onPulse());
     private final FakeKeys keys = new FakeKeys();
     private final EditorViewModel model = new EditorViewModel(keys, background, InstantSource.system());

@@ -12,6 +12,7 @@ import io.e3fx.app.session.WatchUpdate;
 import io.e3fx.launcher.client.Event;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyHistory.Coverage;
+import io.e3fx.launcher.client.Scheduler;
 import io.e3fx.launcher.client.Watch;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -24,7 +25,7 @@ class EventsViewModelTest {
     private static final Coverage COVERAGE = new Coverage(2, 10, false, true);
 
     private final List<Long> limits = new ArrayList<>();
-    private final Background background = new Background(Runnable::run, new FxMailbox(Runnable::run));
+    private final Background background = new Background(Runnable::run, new FxMailbox(Scheduler.SYSTEM, Runnable::run));
     private final List<Event> history = new ArrayList<>();
     private final List<String> asked = new ArrayList<>();
     private Instant now = Instant.EPOCH;

@@ -9,6 +9,7 @@ import io.e3fx.app.session.FakeKeys;
 import io.e3fx.app.session.WatchUpdate;
 import io.e3fx.launcher.client.Event;
 import io.e3fx.launcher.client.Key;
+import io.e3fx.launcher.client.Scheduler;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
@@ -26,7 +27,7 @@ class WatchedKeysViewModelTest {
             marked,
             event -> own.contains(event.node().modRevision()),
             Duration.ZERO,
-            new Background(Runnable::run, new FxMailbox(Runnable::run)),
+            new Background(Runnable::run, new FxMailbox(Scheduler.SYSTEM, Runnable::run)),
             () -> Instant.EPOCH);
 
     private void accept(Event... events) {
@@ -77,7 +78,7 @@ class WatchedKeysViewModelTest {
                 marked,
                 event -> own.contains(event.node().modRevision()),
                 WatchedKeysViewModel.PAUSE,
-                new Background(_ -> {}, new FxMailbox(Runnable::run)),
+                new Background(_ -> {}, new FxMailbox(Scheduler.SYSTEM, Runnable::run)),
                 () -> now[0]);
         marked.toggle(Key.of("/key"));
         patient.accept(List.of(new WatchUpdate.Changed(keys.put("/key", "1"))));

@@ -13,6 +13,7 @@ import io.e3fx.app.session.ClusterAccess;
 import io.e3fx.app.session.FakeKeys;
 import io.e3fx.launcher.client.Endpoint;
 import io.e3fx.launcher.client.Key;
+import io.e3fx.launcher.client.Scheduler;
 import java.time.InstantSource;
 import org.junit.jupiter.api.Test;
 
@@ -22,7 +23,7 @@ class DifferencesViewModelTest {
     private final FakeKeys here = new FakeKeys();
     private final FakeKeys there = new FakeKeys();
     private final DifferencesViewModel model =
-            new DifferencesViewModel(new Background(Runnable::run, new FxMailbox(Runnable::run)));
+            new DifferencesViewModel(new Background(Runnable::run, new FxMailbox(Scheduler.SYSTEM, Runnable::run)));
 
     private void look() {
         DifferenceSurvey survey = new DifferenceSurvey(

@@ -16,6 +16,7 @@ import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
 import io.e3fx.launcher.client.Listing;
+import io.e3fx.launcher.client.Scheduler;
 import io.e3fx.launcher.client.Write;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -42,7 +43,7 @@ class ExportViewModelTest {
         return new ExportViewModel(
                 new KeyScan(keys, Optional.empty()).selections(),
                 '/',
-                new Background(Runnable::run, new FxMailbox(Runnable::run)));
+                new Background(Runnable::run, new FxMailbox(Scheduler.SYSTEM, Runnable::run)));
     }
 
     private State.Ready ready() {

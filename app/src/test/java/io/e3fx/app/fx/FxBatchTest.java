@@ -2,6 +2,7 @@ package io.e3fx.app.fx;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.e3fx.launcher.client.Scheduler;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
@@ -14,7 +15,7 @@ import org.junit.jupiter.api.Timeout;
 class FxBatchTest {
 
     private final BlockingQueue<Runnable> pulses = new LinkedBlockingQueue<>();
-    private final FxMailbox mailbox = new FxMailbox(pulses::add);
+    private final FxMailbox mailbox = new FxMailbox(Scheduler.SYSTEM, pulses::add);
     private final List<List<Integer>> read = new ArrayList<>();
 
     @Test

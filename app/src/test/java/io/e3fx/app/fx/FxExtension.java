@@ -1,14 +1,20 @@
 package io.e3fx.app.fx;
 
+import com.sun.javafx.tk.Toolkit;
+import io.e3fx.testkit.VirtualScheduler;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.concurrent.Executors;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import javafx.application.Platform;
 import javafx.geometry.Point2D;
 import javafx.scene.Node;
 import javafx.scene.Scene;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.MouseButton;
+import javafx.scene.robot.Robot;
 import javafx.stage.Stage;
 import javafx.stage.Window;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -30,6 +36,43 @@ public final class FxExtension extends ApplicationExtension {
     /** Not shorter than the longest deadline of a test: a busy machine can take many seconds for the first frame. */
     private static final long HUNG_MILLIS = 60_000;
 
+    /** A task may queue another, and one layout pass may request another. */
+    private static final int FLUSH_ROUNDS = 3;
+
+    /** Further than the pointer may move within a double click. */
+    private static final int CLICK_DISTANCE = 12;
+
+    /** Input reaches the in-memory screen synchronously, so TestFX's pauses after each event are needed only on a display. */
+    private static final boolean IS_HEADLESS = "Headless".equals(System.getProperty("glass.platform"));
+
+    private Runnable settle = FxExtension::flush;
+
+    /** Runs all that is queued on the FX thread, including CSS and layout, and rethrows its uncaught exceptions. */
+    public static void flush() {
+        if (Platform.isFxApplicationThread()) {
+            return;
+        }
+        for (int round = 0; round < FLUSH_ROUNDS; round++) {
+            onFx(() -> {
+                Toolkit.getToolkit().firePulse();
+                return true;
+            });
+        }
+        if (!IS_HEADLESS) {
+            WaitForAsyncUtils.waitForFxEvents();
+        }
+    }
+
+    /** A mailbox whose deliveries are part of the clock's {@code settle()}. */
+    public static FxMailbox mailbox(VirtualScheduler clock) {
+        return new FxMailbox(clock, clock.include(Platform::runLater, FxExtension::flush)::execute);
+    }
+
+    /** Makes this robot settle the clock's threads after each input. */
+    public void settleWith(VirtualScheduler clock) {
+        settle = clock::settle;
+    }
+
     /** Runs the action on the FX thread and waits for its result. */
     public static <T> T onFx(Callable<T> action) {
         if (!Platform.isFxApplicationThread()) {
@@ -48,6 +91,7 @@ public final class FxExtension extends ApplicationExtension {
      */
     @Override
     public void beforeEach(ExtensionContext context) throws Exception {
+        settle = FxExtension::flush;
         Stage stage = FxToolkit.registerPrimaryStage();
         interact(() -> {
             stage.setX(0);
@@ -73,7 +117,7 @@ public final class FxExtension extends ApplicationExtension {
 
     @Override
     public FxRobot clickOn(PointQuery place, Motion motion, MouseButton... buttons) {
-        return super.clickOn(found(place), motion, buttons);
+        return IS_HEADLESS ? click(place, 1, buttons) : super.clickOn(found(place), motion, buttons);
     }
 
     @Override
@@ -83,7 +127,7 @@ public final class FxExtension extends ApplicationExtension {
 
     @Override
     public FxRobot doubleClickOn(PointQuery place, Motion motion, MouseButton... buttons) {
-        return super.doubleClickOn(found(place), motion, buttons);
+        return IS_HEADLESS ? click(place, 2, buttons) : super.doubleClickOn(found(place), motion, buttons);
     }
 
     @Override
@@ -109,8 +153,48 @@ public final class FxExtension extends ApplicationExtension {
             robotContext().getBaseRobot().typeKeyboard(scene, key, String.valueOf(character));
             onFx(() -> true);
         }
-        WaitForAsyncUtils.waitForFxEvents();
+        settle.run();
         return this;
+    }
+
+    @Override
+    public FxRobot interact(Runnable action) {
+        return interact(Executors.callable(action));
+    }
+
+    @Override
+    public <T> FxRobot interact(Callable<T> action) {
+        onFx(action);
+        settle.run();
+        return this;
+    }
+
+    @Override
+    public FxRobot push(KeyCode... combination) {
+        if (!IS_HEADLESS) {
+            return super.push(combination);
+        }
+        List<KeyCode> keys = Stream.of(combination)
+                .map(key -> key == KeyCode.SHORTCUT ? Toolkit.getToolkit().getPlatformShortcutKey() : key)
+                .toList();
+        interact(() -> keys.forEach(new Robot()::keyPress));
+        return interact(() -> keys.reversed().forEach(new Robot()::keyRelease));
+    }
+
+    /** Comes from the side, so that two clicks on one point never count as a double click, however fast the test runs. */
+    private FxRobot click(PointQuery place, int count, MouseButton... buttons) {
+        MouseButton[] pressed = buttons.length == 0 ? new MouseButton[] {MouseButton.PRIMARY} : buttons;
+        interact(() -> {
+            new Robot().mouseMove(place.query().subtract(CLICK_DISTANCE, 0));
+            new Robot().mouseMove(place.query());
+        });
+        return interact(() -> {
+            Robot mouse = new Robot();
+            mouse.mouseMove(place.query());
+            for (int click = 0; click < count; click++) {
+                mouse.mouseClick(pressed);
+            }
+        });
     }
 
     private PointQuery visible(String query) {

@@ -7,6 +7,7 @@ import io.e3fx.app.fx.FxMailbox;
 import io.e3fx.app.history.RevisionViewModel.State;
 import io.e3fx.app.keys.KeyTreeViewModel;
 import io.e3fx.launcher.client.Key;
+import io.e3fx.launcher.client.Scheduler;
 import java.util.ArrayDeque;
 import java.util.Map;
 import java.util.Optional;
@@ -24,7 +25,11 @@ class RevisionViewModelTest {
     private final FakeRevisions revisions = new FakeRevisions();
     private final Queue<Runnable> work = new ArrayDeque<>();
     private final RevisionViewModel model = new RevisionViewModel(
-            revisions, Key.ROOT, KEY, new Background(work::add, new FxMailbox(Runnable::run)), Object::toString);
+            revisions,
+            Key.ROOT,
+            KEY,
+            new Background(work::add, new FxMailbox(Scheduler.SYSTEM, Runnable::run)),
+            Object::toString);
 
     @BeforeEach
     void addRevisions() {

@@ -16,10 +16,10 @@ import io.e3fx.app.session.WriteResult;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
 import io.e3fx.launcher.client.Listing;
+import io.e3fx.launcher.client.Scheduler;
 import io.e3fx.launcher.client.Write;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
@@ -52,7 +52,7 @@ class KeyTreeBenchmark {
     private static final int LOADING_GOAL_MILLIS = 300;
     private static final int GOAL_MILLIS = 100;
 
-    private final ExecutorService executor = Background.virtualThreads();
+    private final ExecutorService executor = Scheduler.SYSTEM.executor("test");
     private final FxMailbox mailbox = FxMailbox.onPulse();
     private final MadeUp keys = new MadeUp();
     private final KeyTreeViewModel model =
@@ -63,13 +63,13 @@ class KeyTreeBenchmark {
 
     @Start
     void start(Stage stage) {
-        view = new KeyTreeView(model, Texts.load(), InstantSource.system());
+        view = new KeyTreeView(model, Texts.load(), Scheduler.SYSTEM);
         table = new DirectoryView(
                 model,
                 new NoActions(),
                 new SimpleObjectProperty<>(ColumnWidths.styled()),
                 Texts.load(),
-                InstantSource.system());
+                Scheduler.SYSTEM);
         stage.setScene(new Scene(new HBox(view, table), 900, 800));
         stage.show();
     }

@@ -12,6 +12,7 @@ import io.e3fx.app.session.WatchUpdate;
 import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.Endpoint;
 import io.e3fx.launcher.client.Key;
+import io.e3fx.launcher.client.Scheduler;
 import io.e3fx.launcher.client.Ttl;
 import io.e3fx.launcher.client.Write;
 import java.time.Instant;
@@ -27,8 +28,8 @@ import org.junit.jupiter.api.Test;
 class KeyTreeViewModelTest {
 
     private final FakeKeys keys = new FakeKeys();
-    private final KeyTreeViewModel model =
-            new KeyTreeViewModel(keys, new Background(Runnable::run, new FxMailbox(Runnable::run)), Object::toString);
+    private final KeyTreeViewModel model = new KeyTreeViewModel(
+            keys, new Background(Runnable::run, new FxMailbox(Scheduler.SYSTEM, Runnable::run)), Object::toString);
 
     @Test
     void aDirectoryIsReadWhenItIsOpenedAndNotAgain() {
@@ -77,7 +78,11 @@ class KeyTreeViewModelTest {
 
     private KeyTreeViewModel treeOf(String top) {
         return new KeyTreeViewModel(
-                Key.of(top), true, keys, new Background(Runnable::run, new FxMailbox(Runnable::run)), Object::toString);
+                Key.of(top),
+                true,
+                keys,
+                new Background(Runnable::run, new FxMailbox(Scheduler.SYSTEM, Runnable::run)),
+                Object::toString);
     }
 
     @Test
@@ -252,7 +257,7 @@ class KeyTreeViewModelTest {
     @Test
     void whereNoKeysAreHiddenAnUnderscoreKeyIsNotKeptOrReadAgain() {
         List<Runnable> reads = new ArrayList<>();
-        Background background = new Background(reads::add, new FxMailbox(Runnable::run));
+        Background background = new Background(reads::add, new FxMailbox(Scheduler.SYSTEM, Runnable::run));
         KeyTreeViewModel plain = new KeyTreeViewModel(Key.ROOT, false, keys, background, Object::toString);
         keys.put("/a", "1");
         plain.reveal(Key.of("/_gone"));
@@ -381,6 +386,7 @@ class KeyTreeViewModelTest {
 
     /** Reads at once, but its answers arrive when they are run. */
     private KeyTreeViewModel slowModel(Deque<Runnable> answers) {
-        return new KeyTreeViewModel(keys, new Background(Runnable::run, new FxMailbox(answers::add)), Object::toString);
+        return new KeyTreeViewModel(
+                keys, new Background(Runnable::run, new FxMailbox(Scheduler.SYSTEM, answers::add)), Object::toString);
     }
 }

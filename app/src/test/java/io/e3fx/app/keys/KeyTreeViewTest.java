@@ -13,9 +13,9 @@ import io.e3fx.app.session.FakeKeys;
 import io.e3fx.app.session.WatchUpdate;
 import io.e3fx.launcher.client.Action;
 import io.e3fx.launcher.client.Key;
+import io.e3fx.launcher.client.Scheduler;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -34,13 +34,13 @@ class KeyTreeViewTest {
     private static final int MANY = 100_000;
 
     private final FakeKeys keys = new FakeKeys();
-    private final KeyTreeViewModel model =
-            new KeyTreeViewModel(keys, new Background(Runnable::run, new FxMailbox(Runnable::run)), Object::toString);
+    private final KeyTreeViewModel model = new KeyTreeViewModel(
+            keys, new Background(Runnable::run, new FxMailbox(Scheduler.SYSTEM, Runnable::run)), Object::toString);
     private KeyTreeView view;
 
     @Start
     void start(Stage stage) {
-        view = new KeyTreeView(model, Texts.load(), InstantSource.system());
+        view = new KeyTreeView(model, Texts.load(), Scheduler.SYSTEM);
         stage.setScene(new Scene(view, 400, 600));
         stage.show();
     }

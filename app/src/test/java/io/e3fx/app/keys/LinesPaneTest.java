@@ -8,7 +8,7 @@ import io.e3fx.app.fx.FxMailbox;
 import io.e3fx.app.fx.Texts;
 import io.e3fx.app.session.FakeKeys;
 import io.e3fx.launcher.client.Key;
-import java.time.InstantSource;
+import io.e3fx.launcher.client.Scheduler;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -38,8 +38,8 @@ class LinesPaneTest {
     private static final int HEIGHT = 280;
 
     private final FakeKeys keys = new FakeKeys();
-    private final KeyTreeViewModel model =
-            new KeyTreeViewModel(keys, new Background(Runnable::run, new FxMailbox(Runnable::run)), Object::toString);
+    private final KeyTreeViewModel model = new KeyTreeViewModel(
+            keys, new Background(Runnable::run, new FxMailbox(Scheduler.SYSTEM, Runnable::run)), Object::toString);
     private ContextMenu menu;
     private KeyTreeView view;
     private LinesPane lines;
@@ -47,7 +47,7 @@ class LinesPaneTest {
     @Start
     void start(Stage stage) {
         IntStream.range(0, KEYS).forEach(i -> keys.put("/k%03d".formatted(i), "v"));
-        view = new KeyTreeView(model, Texts.load(), InstantSource.system());
+        view = new KeyTreeView(model, Texts.load(), Scheduler.SYSTEM);
         menu = new ContextMenu(new MenuItem("something"));
         view.setMenu(menu);
         lines = view.control();

@@ -13,6 +13,7 @@ import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
 import io.e3fx.launcher.client.Listing;
+import io.e3fx.launcher.client.Scheduler;
 import io.e3fx.launcher.client.Write;
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -40,7 +41,7 @@ class RowPreviewsTest {
     private final List<Key> directories = new ArrayList<>();
     private final RowPreviews previews = new RowPreviews(
             new Cluster(),
-            new Background(responses::add, new FxMailbox(Runnable::run)),
+            new Background(responses::add, new FxMailbox(Scheduler.SYSTEM, Runnable::run)),
             paused::add,
             entry -> directories.add(entry.key()));
     private Function<Key, KeyNode> stored = key -> node(key, Optional.of("of " + key), LISTED, 0);

@@ -8,8 +8,8 @@ import io.e3fx.app.fx.FxMailbox;
 import io.e3fx.app.fx.Texts;
 import io.e3fx.app.session.FakeKeys;
 import io.e3fx.launcher.client.Key;
+import io.e3fx.launcher.client.Scheduler;
 import java.nio.file.Path;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -33,8 +33,8 @@ class TreeDragTest implements TreeDrops {
     private static final int LINE = 12;
 
     private final FakeKeys keys = new FakeKeys();
-    private final KeyTreeViewModel model =
-            new KeyTreeViewModel(keys, new Background(Runnable::run, new FxMailbox(Runnable::run)), Object::toString);
+    private final KeyTreeViewModel model = new KeyTreeViewModel(
+            keys, new Background(Runnable::run, new FxMailbox(Scheduler.SYSTEM, Runnable::run)), Object::toString);
     private final List<List<String>> prepared = new ArrayList<>();
     private final AtomicInteger begun = new AtomicInteger();
     private boolean isPreparing;
@@ -44,7 +44,7 @@ class TreeDragTest implements TreeDrops {
     void start(Stage stage) {
         keys.put("/a", "1");
         model.open(Key.ROOT);
-        view = new KeyTreeView(model, Texts.load(), InstantSource.system());
+        view = new KeyTreeView(model, Texts.load(), Scheduler.SYSTEM);
         view.setDrops(this);
         Scene scene = new Scene(view, 400, 600);
         scene.addEventFilter(MouseEvent.DRAG_DETECTED, drag -> {

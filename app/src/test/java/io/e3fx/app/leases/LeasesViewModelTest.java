@@ -9,6 +9,7 @@ import io.e3fx.app.session.FakeLeases;
 import io.e3fx.app.session.Result;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.Lease;
+import io.e3fx.launcher.client.Scheduler;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -26,8 +27,8 @@ class LeasesViewModelTest {
     private final Deque<Runnable> work = new ArrayDeque<>();
     private final List<String> ended = new ArrayList<>();
     private Instant now = START;
-    private final LeasesViewModel model =
-            new LeasesViewModel(cluster.leases(), new Background(work::add, new FxMailbox(Runnable::run)), () -> now);
+    private final LeasesViewModel model = new LeasesViewModel(
+            cluster.leases(), new Background(work::add, new FxMailbox(Scheduler.SYSTEM, Runnable::run)), () -> now);
 
     @BeforeEach
     void listen() {

@@ -10,6 +10,7 @@ import io.e3fx.app.session.FakeLeases;
 import io.e3fx.app.session.ProblemTexts;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.Lease;
+import io.e3fx.launcher.client.Scheduler;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,7 +31,9 @@ class LeasesViewTest implements LeasesView.Actions {
     private final FakeLeases cluster = new FakeLeases();
     private final List<String> asked = new ArrayList<>();
     private final LeasesViewModel model = new LeasesViewModel(
-            cluster.leases(), new Background(Runnable::run, new FxMailbox(Runnable::run)), () -> Instant.EPOCH);
+            cluster.leases(),
+            new Background(Runnable::run, new FxMailbox(Scheduler.SYSTEM, Runnable::run)),
+            () -> Instant.EPOCH);
     private LeasesView view;
 
     @Start

@@ -9,6 +9,7 @@ import io.e3fx.app.fx.Texts;
 import io.e3fx.app.shell.Settings;
 import io.e3fx.app.shell.Theme;
 import io.e3fx.launcher.client.Endpoint;
+import io.e3fx.launcher.client.Scheduler;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -35,7 +36,7 @@ class LocalCardTest {
     private static final int DEADLINE_SECONDS = 10;
 
     private final FakeControl control = new FakeControl();
-    private final ExecutorService executor = Background.virtualThreads();
+    private final ExecutorService executor = Scheduler.SYSTEM.executor("test");
     private final List<List<Endpoint>> opened = new ArrayList<>();
     private LocalViewModel model;
     private LocalCard card;

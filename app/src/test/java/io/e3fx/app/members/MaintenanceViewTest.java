@@ -14,6 +14,7 @@ import io.e3fx.app.session.FakeMaintenance;
 import io.e3fx.app.session.MemberView.Standing;
 import io.e3fx.app.session.ProblemTexts;
 import io.e3fx.launcher.client.Maintenance.Alarm;
+import io.e3fx.launcher.client.Scheduler;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -126,7 +127,7 @@ class MaintenanceViewTest {
             model = new MaintenanceViewModel(
                     new ClusterMaintenance(members, members, members),
                     () -> cluster,
-                    new Background(Runnable::run, new FxMailbox(Platform::runLater)),
+                    new Background(Runnable::run, new FxMailbox(Scheduler.SYSTEM, Platform::runLater)),
                     texts,
                     new ProblemTexts(texts::get));
             view = new MaintenanceView(model, isReadOnly, asked::add, texts);

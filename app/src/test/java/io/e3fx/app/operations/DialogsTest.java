@@ -18,10 +18,11 @@ import io.e3fx.app.shell.Settings;
 import io.e3fx.app.shell.Theme;
 import io.e3fx.app.value.ValueChoices;
 import io.e3fx.launcher.client.Endpoint;
+import io.e3fx.launcher.client.Environment;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
+import io.e3fx.launcher.client.Scheduler;
 import java.nio.file.Path;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
@@ -40,13 +41,13 @@ import org.testfx.framework.junit5.Start;
 class DialogsTest {
 
     private final FakeKeys keys = new FakeKeys();
-    private final Background background = new Background(Runnable::run, new FxMailbox(Runnable::run));
+    private final Background background = new Background(Runnable::run, new FxMailbox(Scheduler.SYSTEM, Runnable::run));
     private final Texts texts = Texts.load();
     private final PageContext context = new PageContext(
             background,
             texts,
             new ProblemTexts(texts::get),
-            InstantSource.system(),
+            Environment.SYSTEM,
             new Drafts(Path.of("target", "drafts"), background),
             new ValueChoices());
     private Stage stage;

@@ -12,7 +12,6 @@ import io.e3fx.launcher.client.Credentials;
 import io.e3fx.launcher.client.Endpoint;
 import io.e3fx.launcher.client.Key;
 import java.nio.file.Path;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -44,7 +43,7 @@ class DirectoryCountIT {
                             Optional.empty(),
                             AddressMap.NONE)
                     .with(ApiVersion.V3);
-            try (Session session = new Session(access, _ -> {}, _ -> {}, _ -> {}, InstantSource.system())) {
+            try (Session session = new Session(access, _ -> {}, _ -> {}, _ -> {})) {
                 assertThat(DirectoryCount.of(session.keys(), Key.of("/d"), Long.MAX_VALUE, () -> false))
                         .isInstanceOfSatisfying(
                                 DirectoryCount.PartlyUnreadable.class,

@@ -6,6 +6,7 @@ import io.e3fx.app.fx.Background;
 import io.e3fx.app.fx.FxMailbox;
 import io.e3fx.app.session.FakeKeys;
 import io.e3fx.launcher.client.Key;
+import io.e3fx.launcher.client.Scheduler;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,7 +35,10 @@ class DraggedFilesTest {
         FakeKeys keys = new FakeKeys();
         keys.put("/secret", "password");
         files = new DraggedFiles(
-                keys, new Background(Runnable::run, new FxMailbox(Runnable::run)), temporary, failures::add);
+                keys,
+                new Background(Runnable::run, new FxMailbox(Scheduler.SYSTEM, Runnable::run)),
+                temporary,
+                failures::add);
         files.prepare(DRAGGED);
         file = files.paths(DRAGGED).getFirst();
     }

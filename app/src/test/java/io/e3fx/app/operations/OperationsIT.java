@@ -30,6 +30,7 @@ import io.e3fx.launcher.client.Condition;
 import io.e3fx.launcher.client.Endpoint;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
+import io.e3fx.launcher.client.Scheduler;
 import io.e3fx.launcher.client.Ttl;
 import io.e3fx.launcher.client.Watch;
 import io.e3fx.launcher.client.Write;
@@ -37,7 +38,6 @@ import io.e3fx.launcher.client.v2.V2Client;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -63,7 +63,7 @@ abstract class OperationsIT {
 
     private static final OperationLimits LIMITS = OperationLimits.defaults();
 
-    private final InstantSource clock = InstantSource.system();
+    private final Scheduler clock = Scheduler.SYSTEM;
     private Optional<OneMember> member = Optional.empty();
     private final Map<ApiVersion, Session> sessions = new EnumMap<>(ApiVersion.class);
     private V2Client other;
@@ -212,7 +212,7 @@ abstract class OperationsIT {
         set("/a/k", "1");
         set("/a/l", "2", new Ttl.Seconds(300));
         Undone undone = new Undone();
-        Background background = new Background(Runnable::run, new FxMailbox(Runnable::run));
+        Background background = new Background(Runnable::run, new FxMailbox(Scheduler.SYSTEM, Runnable::run));
         ChangesViewModel changes =
                 new ChangesViewModel(keys, new TasksViewModel(background, clock), background, clock, _ -> {});
         KeyAccess together = changes.keys().together(new TaskLabel(TaskLabel.Activity.MOVE, "/a"));
@@ -248,7 +248,7 @@ abstract class OperationsIT {
                 access -> new TransferRun(access, plan(Kind.COPY), OnExisting.OVERWRITE, LIMITS, clock),
                 access -> new TransferRun(access, plan(Kind.MOVE), OnExisting.OVERWRITE, LIMITS, clock),
                 access -> new DeletionRun(access, List.of(read("/a"), read("/b/k")), LIMITS));
-        Background background = new Background(Runnable::run, new FxMailbox(Runnable::run));
+        Background background = new Background(Runnable::run, new FxMailbox(Scheduler.SYSTEM, Runnable::run));
         ChangesViewModel changes =
                 new ChangesViewModel(keys, new TasksViewModel(background, clock), background, clock, _ -> {});
         Map<String, String> before = values("/a", "/b");
@@ -387,7 +387,7 @@ abstract class OperationsIT {
     }
 
     private Session session(List<Endpoint> endpoints, ApiVersion api) {
-        return new Session(ClusterAccess.of(endpoints).with(api), _ -> {}, _ -> {}, _ -> {}, clock);
+        return new Session(ClusterAccess.of(endpoints).with(api), _ -> {}, _ -> {}, _ -> {});
     }
 
     private TransferPlan plan(Kind kind) {

@@ -10,10 +10,11 @@ import io.e3fx.app.fx.Texts;
 import io.e3fx.app.page.PageContext;
 import io.e3fx.app.session.ProblemTexts;
 import io.e3fx.app.value.ValueChoices;
+import io.e3fx.launcher.client.Environment;
 import io.e3fx.launcher.client.Key;
+import io.e3fx.launcher.client.Scheduler;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import javafx.scene.Scene;
@@ -33,12 +34,12 @@ class TtlDialogTest {
     @Start
     void start(Stage stage) {
         Texts texts = Texts.load();
-        Background background = new Background(Runnable::run, new FxMailbox(Runnable::run));
+        Background background = new Background(Runnable::run, new FxMailbox(Scheduler.SYSTEM, Runnable::run));
         PageContext context = new PageContext(
                 background,
                 texts,
                 new ProblemTexts(texts::get),
-                InstantSource.system(),
+                Environment.SYSTEM,
                 new Drafts(Path.of("target", "drafts"), background),
                 new ValueChoices());
         stage.setScene(new Scene(new Label("behind"), 400, 300));

@@ -1,4 +1,6 @@
 package io.e3fx.app.operations;
+import io.e3fx.launcher.client.Scheduler;
+import io.e3fx.testkit.VirtualScheduler;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -61,7 +63,7 @@ class TtlRunTest {
                         new Change.Longer(HOUR),
                         Notice.TELL,
                         OperationLimits.defaults(),
-                        InstantSource.fixed(end.minus(Duration.ofMinutes(10))))
+                        new VirtualScheduler())
                 .run(new Quiet());
         assertThat(keys.takeWrites())
                 .extracting(write -> ((Write.Swap) write).ttl())
@@ -112,7 +114,7 @@ class TtlRunTest {
                         change,
                         notice,
                         OperationLimits.defaults(),
-                        InstantSource.system())
+                        Scheduler.SYSTEM)
                 .run(new Quiet());
     }
 

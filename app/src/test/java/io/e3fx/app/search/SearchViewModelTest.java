@@ -22,6 +22,7 @@ import io.e3fx.launcher.client.ErrorCode;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
 import io.e3fx.launcher.client.Listing;
+import io.e3fx.launcher.client.Scheduler;
 import io.e3fx.launcher.client.Write;
 import java.util.List;
 import java.util.Optional;
@@ -36,8 +37,8 @@ import org.junit.jupiter.api.Test;
 class SearchViewModelTest {
 
     private final LinkedBlockingQueue<Runnable> pulses = new LinkedBlockingQueue<>();
-    private final ExecutorService threads = Background.virtualThreads();
-    private final Background background = new Background(threads, new FxMailbox(pulses::add));
+    private final ExecutorService threads = Scheduler.SYSTEM.executor("test");
+    private final Background background = new Background(threads, new FxMailbox(Scheduler.SYSTEM, pulses::add));
     private final FakeKeys keys = new FakeKeys();
     private final SearchViewModel model = model(keys);
 

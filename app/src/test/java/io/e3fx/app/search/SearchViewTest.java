@@ -12,10 +12,10 @@ import io.e3fx.app.session.ProblemTexts;
 import io.e3fx.app.session.WatchUpdate;
 import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.Key;
+import io.e3fx.launcher.client.Scheduler;
 import io.e3fx.launcher.client.Ttl;
 import io.e3fx.launcher.client.Write;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -39,7 +39,7 @@ class SearchViewTest implements SearchView.Actions {
 
     private final FakeKeys keys = new FakeKeys();
     private final List<String> done = new ArrayList<>();
-    private final ExecutorService threads = Background.virtualThreads();
+    private final ExecutorService threads = Scheduler.SYSTEM.executor("test");
     private SearchView view;
 
     @Start
@@ -50,7 +50,7 @@ class SearchViewTest implements SearchView.Actions {
         Texts texts = Texts.load();
         SearchViewModel model = new SearchViewModel(
                 new KeyScan(keys, Optional.empty()), Key.ROOT, '/', new Background(threads, FxMailbox.onPulse()));
-        view = new SearchView(model, texts, new ProblemTexts(texts::get), this, InstantSource.system());
+        view = new SearchView(model, texts, new ProblemTexts(texts::get), this, Scheduler.SYSTEM);
         stage.setScene(new Scene(view, 1000, 400));
         stage.show();
     }

@@ -8,6 +8,7 @@ import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.ClusterIdentity;
 import io.e3fx.launcher.client.Endpoint;
 import io.e3fx.launcher.client.Key;
+import io.e3fx.launcher.client.Scheduler;
 import io.e3fx.launcher.client.Ttl;
 import io.e3fx.launcher.client.Write;
 import io.e3fx.launcher.client.v2.V2Client;
@@ -76,8 +77,8 @@ class EtcdKeysTest {
         Endpoint endpoint =
                 Endpoint.parse("http://127.0.0.1:" + server.getAddress().getPort());
         try (V2Client client = new V2Client(List.of(endpoint))) {
-            return question.apply(
-                    new EtcdKeys(client, ClusterAccess.of(List.of(endpoint)), new ClusterIdentity("/"), () -> {}));
+            return question.apply(new EtcdKeys(
+                    client, ClusterAccess.of(List.of(endpoint)), new ClusterIdentity("/", Scheduler.SYSTEM), () -> {}));
         } finally {
             server.stop(0);
         }

@@ -6,6 +6,7 @@ import io.e3fx.launcher.client.EtcdException;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.Lease;
 import io.e3fx.launcher.client.LeaseAccess;
+import io.e3fx.launcher.client.Scheduler;
 import io.e3fx.launcher.client.UnavailableException;
 import io.e3fx.launcher.client.UnexpectedReplyException;
 import java.io.IOException;
@@ -28,7 +29,7 @@ public final class FakeLeases implements LeaseAccess {
 
     /** What a session makes of them. */
     public ClusterLeases leases() {
-        return new ClusterLeases(this, this);
+        return new ClusterLeases(this, this, Scheduler.SYSTEM);
     }
 
     /** Puts a lease there that ends at this time. */

@@ -15,7 +15,6 @@ import io.e3fx.launcher.client.Write;
 import io.e3fx.launcher.client.http.RawRequest;
 import java.lang.reflect.Method;
 import java.nio.file.Path;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -49,7 +48,7 @@ class KubernetesGuardIT {
         member = OneMember.ofOurs(folder).awaitServing();
         ClusterAccess access =
                 ClusterAccess.of(Endpoint.parseList(member.url())).with(ApiVersion.V3);
-        session = new Session(access, _ -> {}, _ -> {}, _ -> requestCount.incrementAndGet(), InstantSource.system());
+        session = new Session(access, _ -> {}, _ -> {}, _ -> requestCount.incrementAndGet());
     }
 
     @AfterAll

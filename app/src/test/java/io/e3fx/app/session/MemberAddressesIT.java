@@ -14,7 +14,6 @@ import io.e3fx.launcher.client.Ttl;
 import io.e3fx.launcher.client.Write;
 import io.e3fx.launcher.client.v3.V3Client;
 import java.nio.file.Path;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -36,7 +35,7 @@ class MemberAddressesIT {
             mapping.connect(member.port());
             Endpoint entered = Endpoint.parse(mapping.url());
             ClusterAccess access = ClusterAccess.of(List.of(entered)).with(ApiVersion.V3);
-            try (Session session = new Session(access, _ -> {}, views::add, _ -> {}, InstantSource.system())) {
+            try (Session session = new Session(access, _ -> {}, views::add, _ -> {})) {
                 session.start();
 
                 MemberView leader = await(Standing.LEADER);

@@ -2,7 +2,7 @@ package io.e3fx.app.session;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.time.Duration;
+import io.e3fx.testkit.VirtualScheduler;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -23,13 +23,10 @@ class PollingTest {
 
         Thread.ofVirtual()
                 .uncaughtExceptionHandler((_, defect) -> logged.add(defect))
-                .start(() -> Polling.supervise(
-                        loop,
-                        problem -> {
-                            problems.add(problem);
-                            throw new IllegalStateException("listener");
-                        },
-                        Duration.ZERO))
+                .start(() -> Polling.supervise(new VirtualScheduler(), loop, problem -> {
+                    problems.add(problem);
+                    throw new IllegalStateException("listener");
+                }))
                 .join();
 
         assertThat(runs).hasValue(3);

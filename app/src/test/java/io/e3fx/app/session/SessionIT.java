@@ -10,12 +10,12 @@ import io.e3fx.launcher.client.Credentials;
 import io.e3fx.launcher.client.Endpoint;
 import io.e3fx.launcher.client.Event;
 import io.e3fx.launcher.client.Key;
+import io.e3fx.launcher.client.Scheduler;
 import io.e3fx.launcher.client.Ttl;
 import io.e3fx.launcher.client.http.RawRequest;
 import io.e3fx.launcher.client.v2.V2Client;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -46,7 +46,7 @@ class SessionIT {
         etcd = RealEtcd.in(folder);
         List<Endpoint> endpoints = List.of(Endpoint.parse(etcd.url()));
         other = new V2Client(endpoints);
-        session = new Session(ClusterAccess.of(endpoints), updates::add, _ -> {}, _ -> {}, InstantSource.system());
+        session = new Session(ClusterAccess.of(endpoints), updates::add, _ -> {}, _ -> {});
     }
 
     @AfterEach
@@ -135,7 +135,7 @@ class SessionIT {
         ok(json("PUT", "/v2/auth/users/root", "{\"user\":\"root\",\"password\":\"pw\"}"), session);
         ok(RawRequest.of("PUT", "/v2/auth/enable"), session);
         ClusterAccess root = as("root", "pw");
-        try (Session admin = new Session(root, _ -> {}, _ -> {}, _ -> {}, InstantSource.system())) {
+        try (Session admin = new Session(root, _ -> {}, _ -> {}, _ -> {})) {
             String guest = "{\"role\":\"guest\",\"revoke\":{\"kv\":{\"read\":[\"/*\"],\"write\":[\"/*\"]}}}";
             ok(json("PUT", "/v2/auth/roles/guest", guest), admin);
         }
@@ -155,7 +155,7 @@ class SessionIT {
         String user = "{\"user\":\"ada\",\"password\":\"s3cret\",\"roles\":[\"app\"]}";
         ok(json("PUT", "/v2/auth/users/ada", user), session);
         ok(RawRequest.of("PUT", "/v2/auth/enable"), session);
-        try (Session admin = new Session(as("root", "pw"), _ -> {}, _ -> {}, _ -> {}, InstantSource.system())) {
+        try (Session admin = new Session(as("root", "pw"), _ -> {}, _ -> {}, _ -> {})) {
             String guest = "{\"role\":\"guest\",\"revoke\":{\"kv\":{\"read\":[\"/*\"],\"write\":[\"/*\"]}}}";
             ok(json("PUT", "/v2/auth/roles/guest", guest), admin);
         }
@@ -165,8 +165,7 @@ class SessionIT {
         assertThat(check(all.startingAt(Key.of("/app/none"))).failure())
                 .contains(new ConnectionFinding.NoStart("/app/none"));
         BlockingQueue<WatchUpdate> told = new LinkedBlockingQueue<>();
-        try (Session here =
-                new Session(all.startingAt(Key.of("/app")), told::add, _ -> {}, _ -> {}, InstantSource.system())) {
+        try (Session here = new Session(all.startingAt(Key.of("/app")), told::add, _ -> {}, _ -> {})) {
             assertThat(here.keys().read(Key.of("/app"))).isInstanceOf(ReadResult.Found.class);
             here.start();
             here.keys().create(Key.of("/app/b"), Bytes.of("2"), Ttl.NONE);
@@ -187,16 +186,11 @@ class SessionIT {
         BlockingQueue<LoggedRequest> sent = new LinkedBlockingQueue<>();
         session.start();
         awaitLive();
-        try (Session logged = new Session(
-                as("ada", "s3cret"),
-                _ -> {},
-                _ -> {},
-                request -> {
-                    if (request.origin() == LoggedRequest.Origin.ACTION) {
-                        sent.add(request);
-                    }
-                },
-                InstantSource.system())) {
+        try (Session logged = new Session(as("ada", "s3cret"), _ -> {}, _ -> {}, request -> {
+            if (request.origin() == LoggedRequest.Origin.ACTION) {
+                sent.add(request);
+            }
+        })) {
             logged.keys().create(Key.of("/logged"), Bytes.of("it's \"this\""), Ttl.NONE);
             LoggedRequest request = sent.poll(5, TimeUnit.SECONDS);
             assertThat(request.status()).hasValue(201);
@@ -217,7 +211,8 @@ class SessionIT {
             Thread.currentThread().interrupt();
             task.run();
         }))) {
-            WatchLoop watch = new WatchLoop(other, Key.ROOT, new ClusterIdentity("/"), _ -> {}, InstantSource.system());
+            WatchLoop watch = new WatchLoop(
+                    other, Key.ROOT, new ClusterIdentity("/", Scheduler.SYSTEM), _ -> {}, Scheduler.SYSTEM);
             MemberPoll poll = new MemberPoll(
                     other,
                     access,
@@ -225,7 +220,7 @@ class SessionIT {
                     TwinCheck.of(other),
                     _ -> Optional.empty(),
                     interrupted,
-                    InstantSource.system(),
+                    Scheduler.SYSTEM,
                     _ -> {},
                     _ -> {});
             poll.run();
@@ -242,7 +237,7 @@ class SessionIT {
     }
 
     private static CheckResult check(ClusterAccess access) throws InterruptedException {
-        return new ConnectionCheck(access, InstantSource.system(), _ -> {}).run();
+        return new ConnectionCheck(access, Scheduler.SYSTEM, _ -> {}).run();
     }
 
     private static RawRequest json(String method, String path, String document) {

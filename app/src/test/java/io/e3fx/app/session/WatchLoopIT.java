@@ -9,11 +9,11 @@ import io.e3fx.launcher.client.ClientOptions;
 import io.e3fx.launcher.client.ClusterIdentity;
 import io.e3fx.launcher.client.Endpoint;
 import io.e3fx.launcher.client.Key;
+import io.e3fx.launcher.client.Scheduler;
 import io.e3fx.launcher.client.Ttl;
 import io.e3fx.launcher.client.Write;
 import io.e3fx.launcher.client.v3.V3Client;
 import java.nio.file.Path;
-import java.time.InstantSource;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import org.junit.jupiter.api.Test;
@@ -31,7 +31,7 @@ class WatchLoopIT {
         try (OneMember member = OneMember.ofEtcdWithoutV2(folder).awaitServing();
                 V3Client client = new V3Client(Endpoint.parseList(member.url()), ClientOptions.defaults());
                 WatchLoop watch = new WatchLoop(
-                        client, Key.ROOT, new ClusterIdentity("/"), updates::add, InstantSource.system())) {
+                        client, Key.ROOT, new ClusterIdentity("/", Scheduler.SYSTEM), updates::add, Scheduler.SYSTEM)) {
             Thread.startVirtualThread(watch);
             assertThat(updates.take()).isInstanceOf(WatchUpdate.Reload.class);
             assertThat(updates.take()).isInstanceOf(WatchUpdate.Live.class);

@@ -10,13 +10,13 @@ import io.e3fx.launcher.client.ClusterIdentity;
 import io.e3fx.launcher.client.ClusterIdentity.Rollback;
 import io.e3fx.launcher.client.Endpoint;
 import io.e3fx.launcher.client.Key;
+import io.e3fx.launcher.client.Scheduler;
 import io.e3fx.launcher.client.v2.V2Client;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.BlockingQueue;
@@ -46,11 +46,11 @@ class WatchLoopTest {
         member.setExecutor(threads);
         member.createContext("/v2/keys", this::answer);
         member.start();
-        ClusterIdentity cluster = new ClusterIdentity("/");
+        ClusterIdentity cluster = new ClusterIdentity("/", Scheduler.SYSTEM);
         client = new V2Client(
                 List.of(Endpoint.parse("http://127.0.0.1:" + member.getAddress().getPort())),
                 ClientOptions.defaults().withCluster(cluster));
-        loop = new WatchLoop(client, Key.ROOT, cluster, updates::add, () -> Instant.EPOCH);
+        loop = new WatchLoop(client, Key.ROOT, cluster, updates::add, Scheduler.SYSTEM);
         threads.execute(loop);
     }
 
@@ -133,7 +133,7 @@ class WatchLoopTest {
         etcdIndex.set(4);
         loop.restart();
         assertThat(next()).isInstanceOf(WatchUpdate.Stale.class);
-        assertThat(next()).isEqualTo(new WatchUpdate.Stale(new Problem.RolledBack(new Rollback(10, 4)), Instant.EPOCH));
+        assertThat(((WatchUpdate.Stale) next()).problem()).isEqualTo(new Problem.RolledBack(new Rollback(10, 4)));
     }
 
     private Map<Endpoint, Standing> seen(Standing standing) {

@@ -15,9 +15,10 @@ import io.e3fx.app.local.LocalViewModel;
 import io.e3fx.app.page.PageContext;
 import io.e3fx.app.session.ProblemTexts;
 import io.e3fx.app.value.ValueChoices;
+import io.e3fx.launcher.client.Environment;
+import io.e3fx.launcher.client.Scheduler;
 import io.e3fx.launcher.cluster.ClusterHome;
 import java.nio.file.Path;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -58,7 +59,7 @@ class MainWindowTest {
     @TempDir
     Path folder;
 
-    private final ExecutorService executor = Background.virtualThreads();
+    private final ExecutorService executor = Scheduler.SYSTEM.executor("test");
     private final FakeControl control = new FakeControl();
     private final Warnings warnings = new Warnings();
     private LocalClusters clusters;
@@ -78,7 +79,7 @@ class MainWindowTest {
                 background,
                 texts,
                 new ProblemTexts(texts::get),
-                InstantSource.system(),
+                Environment.SYSTEM,
                 new Drafts(folder, background),
                 new ValueChoices());
         theme = new Theme(Settings.Appearance.LIGHT);

@@ -6,6 +6,7 @@ import io.e3fx.app.connect.ConnectForm;
 import io.e3fx.app.connect.Connection;
 import io.e3fx.app.fx.Background;
 import io.e3fx.app.fx.FxMailbox;
+import io.e3fx.launcher.client.Scheduler;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,7 +29,7 @@ class SettingsStoreTest {
         SettingsStore store = new SettingsStore(
                 new SettingsFile(folder),
                 Settings.defaults(),
-                new Background(Runnable::run, new FxMailbox(pulses::add)),
+                new Background(Runnable::run, new FxMailbox(Scheduler.SYSTEM, pulses::add)),
                 warnings::add);
 
         store.rememberZoom(110);

@@ -24,8 +24,9 @@ import io.e3fx.app.timeline.TimelineViewModel;
 import io.e3fx.app.value.ValueChoices;
 import io.e3fx.launcher.client.ApiVersion;
 import io.e3fx.launcher.client.Endpoint;
+import io.e3fx.launcher.client.Environment;
+import io.e3fx.launcher.client.Scheduler;
 import java.nio.file.Path;
-import java.time.InstantSource;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -59,7 +60,7 @@ class WorkspaceTest {
     @TempDir
     Path folder;
 
-    private final ExecutorService executor = Background.virtualThreads();
+    private final ExecutorService executor = Scheduler.SYSTEM.executor("test");
     private Workspace workspace;
     private Theme theme;
 
@@ -74,11 +75,11 @@ class WorkspaceTest {
                 background,
                 texts,
                 new ProblemTexts(texts::get),
-                InstantSource.system(),
+                Environment.SYSTEM,
                 new Drafts(folder, background),
                 new ValueChoices());
-        KeyspaceSession.Opener opener = (feed, members, requests) ->
-                new Session(ClusterAccess.of(NOBODY), feed, members, requests, context.clock());
+        KeyspaceSession.Opener opener =
+                (feed, members, requests) -> new Session(ClusterAccess.of(NOBODY), feed, members, requests);
         ClusterViewModel cluster = new ClusterViewModel(
                 opener, MemberActions.none(), new TimelineViewModel(false, context.clock()), context);
         KeyCounts both = new KeyCounts(Map.of(ApiVersion.V2, Optional.empty(), ApiVersion.V3, Optional.empty()));

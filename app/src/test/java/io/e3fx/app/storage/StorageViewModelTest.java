@@ -6,6 +6,7 @@ import io.e3fx.app.fx.Background;
 import io.e3fx.app.fx.FxMailbox;
 import io.e3fx.app.storage.StorageViewModel.State;
 import io.e3fx.launcher.client.Bytes;
+import io.e3fx.launcher.client.Scheduler;
 import io.e3fx.launcher.usage.Usage;
 import io.e3fx.launcher.usage.UsageNode;
 import java.util.ArrayDeque;
@@ -24,7 +25,7 @@ class StorageViewModelTest {
                 scans++;
                 return new Usage(scans, root, List.of(), List.of(), Optional.empty(), false, Optional.empty());
             },
-            new Background(Runnable::run, new FxMailbox(pulses::add)));
+            new Background(Runnable::run, new FxMailbox(Scheduler.SYSTEM, pulses::add)));
 
     @Test
     void aScanStartsOnRequestAndACancelledOneLeavesTheLastResult() {

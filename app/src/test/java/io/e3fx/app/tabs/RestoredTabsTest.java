@@ -6,6 +6,7 @@ import io.e3fx.app.fx.Background;
 import io.e3fx.app.fx.FxMailbox;
 import io.e3fx.app.session.FakeKeys;
 import io.e3fx.launcher.client.Key;
+import io.e3fx.launcher.client.Scheduler;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -16,8 +17,8 @@ class RestoredTabsTest {
 
     private final FakeKeys access = new FakeKeys();
     private final KeyTabsViewModel tabs = new KeyTabsViewModel(Set::of);
-    private final RestoredTabs returning =
-            new RestoredTabs(tabs, access, new Background(Runnable::run, new FxMailbox(Runnable::run)), Key.ROOT);
+    private final RestoredTabs returning = new RestoredTabs(
+            tabs, access, new Background(Runnable::run, new FxMailbox(Scheduler.SYSTEM, Runnable::run)), Key.ROOT);
     private OpenTabs remembered = OpenTabs.none();
 
     @BeforeEach

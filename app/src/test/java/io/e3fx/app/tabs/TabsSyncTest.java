@@ -10,6 +10,7 @@ import io.e3fx.app.session.FakeKeys;
 import io.e3fx.app.tabs.KeyTabs.Tab;
 import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.Key;
+import io.e3fx.launcher.client.Scheduler;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -19,7 +20,7 @@ import org.junit.jupiter.api.Test;
 class TabsSyncTest {
 
     private final FakeKeys access = new FakeKeys();
-    private final Background background = new Background(Runnable::run, new FxMailbox(Runnable::run));
+    private final Background background = new Background(Runnable::run, new FxMailbox(Scheduler.SYSTEM, Runnable::run));
     private final KeyTreeViewModel keys = new KeyTreeViewModel(Key.ROOT, true, access, background, Object::toString);
     private final EditorViewModel editor =
             new EditorViewModel(access, background, () -> Instant.EPOCH, keys::knownDirectory);

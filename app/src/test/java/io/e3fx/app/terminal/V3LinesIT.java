@@ -28,7 +28,6 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -162,7 +161,7 @@ class V3LinesIT {
         start(kind);
         List<LoggedRequest> sent = new CopyOnWriteArrayList<>();
         ClusterAccess access = ClusterAccess.of(List.of(text.endpoint())).with(ApiVersion.V3);
-        try (Session session = new Session(access, _ -> {}, _ -> {}, sent::add, InstantSource.system())) {
+        try (Session session = new Session(access, _ -> {}, _ -> {}, sent::add)) {
             assertThat(session.keys().write(new Write.Set(Key.of("/a"), Bytes.of("1"), Ttl.NONE)))
                     .isInstanceOf(WriteResult.Done.class);
             client.write(new Write.Set(Key.of("/a"), Bytes.of("2"), Ttl.NONE));

@@ -21,10 +21,10 @@ import io.e3fx.app.session.Session;
 import io.e3fx.app.session.WriteCaution;
 import io.e3fx.app.session.WriteProbe;
 import io.e3fx.launcher.client.Endpoint;
+import io.e3fx.launcher.client.Scheduler;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -48,7 +48,7 @@ class TimelineViewTest {
     /** The sessions are never started, and their probes are fakes. */
     private static final ClusterAccess ACCESS = ClusterAccess.of(Endpoint.parseList("http://127.0.0.1:1"));
 
-    private final TimelineViewModel model = new TimelineViewModel(false, InstantSource.system());
+    private final TimelineViewModel model = new TimelineViewModel(false, Scheduler.SYSTEM);
     private final MembersViewModel members = new MembersViewModel(MemberActions.none());
     private final BooleanProperty readOnly = new SimpleBooleanProperty();
     private final Subscriptions sessions = new Subscriptions();
@@ -163,7 +163,7 @@ class TimelineViewTest {
     }
 
     private void follow(ClusterAccess access) {
-        Session real = new Session(access, _ -> {}, _ -> {}, _ -> {}, InstantSource.system());
+        Session real = new Session(access, _ -> {}, _ -> {}, _ -> {});
         sessions.add(real::close);
         Object session = Proxy.newProxyInstance(
                 getClass().getClassLoader(),

@@ -6,6 +6,7 @@ import io.e3fx.app.fx.Background;
 import io.e3fx.app.fx.FxMailbox;
 import io.e3fx.app.fx.Texts;
 import io.e3fx.app.text.TextBuffer;
+import io.e3fx.launcher.client.Scheduler;
 import org.junit.jupiter.api.Test;
 
 class FindViewModelTest {
@@ -13,7 +14,9 @@ class FindViewModelTest {
     private final TextBuffer buffer = new TextBuffer();
     private final FindViewModel model = new FindViewModel(
             new ValueContext(
-                    Texts.load(), new Background(Runnable::run, new FxMailbox(Runnable::run)), new ValueChoices()),
+                    Texts.load(),
+                    new Background(Runnable::run, new FxMailbox(Scheduler.SYSTEM, Runnable::run)),
+                    new ValueChoices()),
             buffer);
 
     private String where() {

@@ -9,6 +9,7 @@ import io.e3fx.app.fx.Texts;
 import io.e3fx.app.kubernetes.Samples;
 import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.Key;
+import io.e3fx.launcher.client.Scheduler;
 import javafx.scene.Node;
 import javafx.scene.Scene;
 import javafx.scene.control.CheckBox;
@@ -32,8 +33,8 @@ class ValuePaneTest {
     @Start
     void start(Stage shown) {
         stage = shown;
-        ValueContext context =
-                new ValueContext(Texts.load(), new Background(Runnable::run, new FxMailbox(Runnable::run)), choices);
+        ValueContext context = new ValueContext(
+                Texts.load(), new Background(Runnable::run, new FxMailbox(Scheduler.SYSTEM, Runnable::run)), choices);
         pane = new ValuePane("Value", context);
         stage.setScene(new Scene(pane, 400, 360));
         stage.show();

@@ -10,6 +10,7 @@ import io.e3fx.app.fx.Texts;
 import io.e3fx.app.kubernetes.Samples;
 import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.Key;
+import io.e3fx.launcher.client.Scheduler;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -25,8 +26,10 @@ import org.junit.jupiter.api.Test;
 class ValueViewModelTest {
 
     private final Queue<Runnable> work = new ArrayDeque<>();
-    private final ValueContext context =
-            new ValueContext(Texts.load(), new Background(work::add, new FxMailbox(Runnable::run)), new ValueChoices());
+    private final ValueContext context = new ValueContext(
+            Texts.load(),
+            new Background(work::add, new FxMailbox(Scheduler.SYSTEM, Runnable::run)),
+            new ValueChoices());
     private final ValueViewModel model = new ValueViewModel(context);
 
     private void settle() {

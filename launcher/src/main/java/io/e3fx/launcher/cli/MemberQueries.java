@@ -6,6 +6,7 @@ import io.e3fx.launcher.client.FanOut;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.MemberStats;
 import io.e3fx.launcher.client.Reply;
+import io.e3fx.launcher.client.Scheduler;
 import io.e3fx.launcher.client.admin.MemberFaults;
 import io.e3fx.launcher.client.v2.V2Client;
 import io.e3fx.launcher.cluster.ClusterStatus;
@@ -81,6 +82,7 @@ final class MemberQueries {
     static List<Told> of(ClusterStatus cluster) throws InterruptedException {
         try (V2Client client = new V2Client(cluster.layout().endpoints(), IMPATIENT)) {
             return FanOut.poll(
+                    Scheduler.SYSTEM,
                     cluster.members(),
                     seen -> ask(seen, client.via(seen.member().endpoint())));
         }

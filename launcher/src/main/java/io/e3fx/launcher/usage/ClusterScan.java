@@ -61,9 +61,9 @@ public final class ClusterScan {
         UsageTally tally = new UsageTally(prefix, separator);
         long keys = 0;
         while (pages.hasNext()) {
-            long beganNanos = System.nanoTime();
+            long beganNanos = client.calls().scheduler().nanoTime();
             List<PrefixPages.Entry> page = pages.next();
-            Duration took = Duration.ofNanos(System.nanoTime() - beganNanos);
+            Duration took = Duration.ofNanos(client.calls().scheduler().nanoTime() - beganNanos);
             page.forEach(entry -> tally.add(entry.key(), entry.valueBytes(), entry.version(), 0));
             keys += page.size();
             progress.scanned(keys, pages.knownKeys());

@@ -21,7 +21,7 @@ class ClusterIdentityTest {
 
     private static final String CONFIRMATION = "GET /v2/keys/_e3fx?quorum=true";
 
-    private final ClusterIdentity identity = new ClusterIdentity("/");
+    private final ClusterIdentity identity = new ClusterIdentity("/", Scheduler.SYSTEM);
     private volatile String clusterId = "aa";
     private volatile int etcdIndex = 20;
     private volatile boolean hasQuorum = true;

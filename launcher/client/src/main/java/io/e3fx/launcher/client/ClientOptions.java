@@ -27,7 +27,8 @@ public record ClientOptions(
         Optional<ClusterIdentity> cluster,
         WriteRule writing,
         char separator,
-        Optional<Tunnel> tunnel) {
+        Optional<Tunnel> tunnel,
+        Environment environment) {
 
     /** The usual limits, no credentials, Java's own trust, no listener, any cluster, writes allowed, slashes. */
     public static ClientOptions defaults() {
@@ -40,19 +41,29 @@ public record ClientOptions(
                 Optional.empty(),
                 WriteRule.ALLOWED,
                 '/',
-                Optional.empty());
+                Optional.empty(),
+                Environment.SYSTEM);
     }
 
     /** The same with other limits. */
     public ClientOptions withLimits(ClientLimits other) {
         return new ClientOptions(
-                other, credentials, tls, certificateUser, listener, cluster, writing, separator, tunnel);
+                other, credentials, tls, certificateUser, listener, cluster, writing, separator, tunnel, environment);
     }
 
     /** The same, asking as this user. */
     public ClientOptions withCredentials(Credentials user) {
         return new ClientOptions(
-                limits, Optional.of(user), tls, certificateUser, listener, cluster, writing, separator, tunnel);
+                limits,
+                Optional.of(user),
+                tls,
+                certificateUser,
+                listener,
+                cluster,
+                writing,
+                separator,
+                tunnel,
+                environment);
     }
 
     /** The same with this TLS. */
@@ -66,38 +77,61 @@ public record ClientOptions(
                 cluster,
                 writing,
                 separator,
-                tunnel);
+                tunnel,
+                environment);
     }
 
     /** The same with the common name of the client certificate. */
     public ClientOptions withCertificateUser(Optional<String> name) {
-        return new ClientOptions(limits, credentials, tls, name, listener, cluster, writing, separator, tunnel);
+        return new ClientOptions(
+                limits, credentials, tls, name, listener, cluster, writing, separator, tunnel, environment);
     }
 
     /** The same with another listener. */
     public ClientOptions withListener(RequestListener other) {
-        return new ClientOptions(limits, credentials, tls, certificateUser, other, cluster, writing, separator, tunnel);
+        return new ClientOptions(
+                limits, credentials, tls, certificateUser, other, cluster, writing, separator, tunnel, environment);
     }
 
     /** The same for a connection to one cluster. */
     public ClientOptions withCluster(ClusterIdentity identity) {
         return new ClientOptions(
-                limits, credentials, tls, certificateUser, listener, Optional.of(identity), writing, separator, tunnel);
+                limits,
+                credentials,
+                tls,
+                certificateUser,
+                listener,
+                Optional.of(identity),
+                writing,
+                separator,
+                tunnel,
+                environment);
     }
 
     /** The same for a connection over which this rule decides what may be written. */
     public ClientOptions withWriting(WriteRule rule) {
-        return new ClientOptions(limits, credentials, tls, certificateUser, listener, cluster, rule, separator, tunnel);
+        return new ClientOptions(
+                limits, credentials, tls, certificateUser, listener, cluster, rule, separator, tunnel, environment);
     }
 
     /** The same through this tunnel, or directly. */
     public ClientOptions withTunnel(Optional<Tunnel> other) {
         return new ClientOptions(
-                limits, credentials, tls, certificateUser, listener, cluster, writing, separator, other);
+                limits, credentials, tls, certificateUser, listener, cluster, writing, separator, other, environment);
+    }
+
+    public ClientOptions in(Environment other) {
+        return new ClientOptions(
+                limits, credentials, tls, certificateUser, listener, cluster, writing, separator, tunnel, other);
+    }
+
+    public Scheduler scheduler() {
+        return environment.scheduler();
     }
 
     /** The same with another separator of names. */
     public ClientOptions withSeparator(char other) {
-        return new ClientOptions(limits, credentials, tls, certificateUser, listener, cluster, writing, other, tunnel);
+        return new ClientOptions(
+                limits, credentials, tls, certificateUser, listener, cluster, writing, other, tunnel, environment);
     }
 }

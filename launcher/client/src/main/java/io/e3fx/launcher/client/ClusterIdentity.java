@@ -29,6 +29,7 @@ public final class ClusterIdentity {
     public record Rollback(long fromIndex, long toIndex) {}
 
     private final String directory;
+    private final Scheduler clock;
     private final SequencedMap<Endpoint, Rollback> rollbacks = new LinkedHashMap<>();
     private final Map<Endpoint, Long> vouchedNanos = new ConcurrentHashMap<>();
     private Optional<String> id = Optional.empty();
@@ -40,7 +41,8 @@ public final class ClusterIdentity {
      *
      * @param directory a directory that the user may read: not every user may read the root
      */
-    public ClusterIdentity(String directory) {
+    public ClusterIdentity(String directory, Scheduler clock) {
+        this.clock = clock;
         this.directory = directory;
     }
 
@@ -86,7 +88,7 @@ public final class ClusterIdentity {
 
     /** The member has shown that a majority stands behind it. */
     public void confirmed(Endpoint member) {
-        vouchedNanos.put(member, System.nanoTime());
+        vouchedNanos.put(member, clock.nanoTime());
     }
 
     /** Notes that a member gave no answer: the next one to answer there has to show its cluster. */
@@ -119,10 +121,10 @@ public final class ClusterIdentity {
         }
         id = id.or(() -> told);
         newestIndex = Math.max(newestIndex, index.orElse(0));
-        vouchedNanos.computeIfPresent(member, (_, since) -> isRecent(since) ? System.nanoTime() : since);
+        vouchedNanos.computeIfPresent(member, (_, since) -> isRecent(since) ? clock.nanoTime() : since);
     }
 
-    private static boolean isRecent(long sinceNanos) {
-        return System.nanoTime() - sinceNanos < VOUCHED.toNanos();
+    private boolean isRecent(long sinceNanos) {
+        return clock.nanoTime() - sinceNanos < VOUCHED.toNanos();
     }
 }

@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
 /** Polls members concurrently, so that a round takes one timeout however many of them are unreachable. */
@@ -20,8 +19,9 @@ public final class FanOut {
     private FanOut() {}
 
     /** The results in the order of the members. Interruption cancels the requests. */
-    public static <M, T> List<T> poll(List<M> members, Poll<M, T> poll) throws InterruptedException {
-        try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+    public static <M, T> List<T> poll(Scheduler scheduler, List<M> members, Poll<M, T> poll)
+            throws InterruptedException {
+        try (ExecutorService threads = scheduler.executor("fan-out")) {
             return poll(threads, members, poll);
         }
     }

@@ -21,10 +21,9 @@ public final class Retries {
     }
 
     /** One attempt, whose outcome may be unknown. */
-    public static final Retries NONE = new Retries(Duration.ZERO, false, () -> true);
+    public static final Retries NONE = new Retries(Scheduler.SYSTEM, Duration.ZERO, false, () -> true);
 
-    /** For a user who is waiting: fails at once if nothing was sent, and otherwise tries for a few seconds. */
-    public static final Retries BRIEF = new Retries(Duration.ofSeconds(3), false, () -> false);
+    private static final Duration BRIEF_TIMEOUT = Duration.ofSeconds(3);
 
     /** An election takes seconds, the restart of a member longer. */
     private static final Duration TASK_TIMEOUT = Duration.ofSeconds(60);
@@ -32,19 +31,26 @@ public final class Retries {
     private static final long FIRST_PAUSE_MILLIS = 5;
     private static final long MAX_PAUSE_MILLIS = 500;
 
+    private final Scheduler scheduler;
     private final Duration timeout;
     private final boolean awaitsCluster;
     private final BooleanSupplier isCancelled;
 
-    private Retries(Duration timeout, boolean awaitsCluster, BooleanSupplier isCancelled) {
+    private Retries(Scheduler scheduler, Duration timeout, boolean awaitsCluster, BooleanSupplier isCancelled) {
+        this.scheduler = scheduler;
         this.timeout = timeout;
         this.awaitsCluster = awaitsCluster;
         this.isCancelled = isCancelled;
     }
 
+    /** For a user who is waiting: fails at once if nothing was sent, and otherwise tries for a few seconds. */
+    public static Retries brief(Scheduler scheduler) {
+        return new Retries(scheduler, BRIEF_TIMEOUT, false, () -> false);
+    }
+
     /** For a background task: tries each request for a minute, or until the task is cancelled. */
-    public static Retries forTask(BooleanSupplier isCancelled) {
-        return new Retries(TASK_TIMEOUT, true, isCancelled);
+    public static Retries forTask(Scheduler scheduler, BooleanSupplier isCancelled) {
+        return new Retries(scheduler, TASK_TIMEOUT, true, isCancelled);
     }
 
     /** Whether unknown outcomes are resolved at all. */
@@ -143,13 +149,13 @@ public final class Retries {
         /** Waits and returns true, unless the time is up or the work was cancelled. */
         boolean pause() throws InterruptedException {
             if (pauseMillis == 0) {
-                startNanos = System.nanoTime();
+                startNanos = scheduler.nanoTime();
             }
-            if (isCancelled.getAsBoolean() || System.nanoTime() - startNanos > timeout.toNanos()) {
+            if (isCancelled.getAsBoolean() || scheduler.nanoTime() - startNanos > timeout.toNanos()) {
                 return false;
             }
             pauseMillis = Math.clamp(2 * pauseMillis, FIRST_PAUSE_MILLIS, MAX_PAUSE_MILLIS);
-            Thread.sleep(pauseMillis);
+            scheduler.sleep(Duration.ofMillis(pauseMillis));
             return true;
         }
     }

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Timeout;
 class RetriesTest {
 
     private static final Endpoint MEMBER = Endpoint.parse("http://127.0.0.1:1");
-    private static final Retries TASK = Retries.forTask(() -> false);
+    private static final Retries TASK = Retries.forTask(Scheduler.SYSTEM, () -> false);
     private static final EtcdException LOST = new OutcomeUnknownException(MEMBER, error("request timed out"));
     private static final EtcdException UNSENT = new UnavailableException(
             List.of(new Attempt(MEMBER, Attempt.Kind.NO_QUORUM, "election", OptionalInt.empty())), new IOException());
@@ -35,7 +35,8 @@ class RetriesTest {
 
     @Test
     void aWriteThatWasNotAppliedIsSentAgain() throws Exception {
-        assertThat(write(Retries.BRIEF, true, LOST, NOT_FOUND, UNSENT, APPLIED)).isEqualTo(APPLIED);
+        assertThat(write(Retries.brief(Scheduler.SYSTEM), true, LOST, NOT_FOUND, UNSENT, APPLIED))
+                .isEqualTo(APPLIED);
     }
 
     @Test
@@ -54,8 +55,9 @@ class RetriesTest {
     @Test
     void onlyATaskThatIsNotCancelledWaitsForAQuorum() throws Exception {
         assertThat(write(TASK, true, UNSENT, APPLIED)).isEqualTo(APPLIED);
-        assertThatThrownBy(() -> write(Retries.BRIEF, true, UNSENT)).isSameAs(UNSENT);
-        assertThatThrownBy(() -> write(Retries.forTask(() -> true), true, UNSENT))
+        assertThatThrownBy(() -> write(Retries.brief(Scheduler.SYSTEM), true, UNSENT))
+                .isSameAs(UNSENT);
+        assertThatThrownBy(() -> write(Retries.forTask(Scheduler.SYSTEM, () -> true), true, UNSENT))
                 .isSameAs(UNSENT);
     }
 

@@ -15,6 +15,7 @@ import io.e3fx.launcher.client.Maintenance;
 import io.e3fx.launcher.client.Maintenance.Alarm;
 import io.e3fx.launcher.client.MemberStats;
 import io.e3fx.launcher.client.RefusedException;
+import io.e3fx.launcher.client.Scheduler;
 import io.e3fx.launcher.client.Ttl;
 import io.e3fx.launcher.client.Watch;
 import io.e3fx.launcher.client.Write;
@@ -181,6 +182,6 @@ class MaintenanceIT {
     }
 
     private static V3Client client(AutoCloseable own, ClientOptions options) {
-        return new V3Client(V3ClientIT.endpoints(own), options.withCluster(new ClusterIdentity("/")));
+        return new V3Client(V3ClientIT.endpoints(own), options.withCluster(new ClusterIdentity("/", Scheduler.SYSTEM)));
     }
 }

@@ -25,6 +25,7 @@ import io.e3fx.launcher.client.MemberStats;
 import io.e3fx.launcher.client.Permission;
 import io.e3fx.launcher.client.RefusedException;
 import io.e3fx.launcher.client.Retries;
+import io.e3fx.launcher.client.Scheduler;
 import io.e3fx.launcher.client.Transactional;
 import io.e3fx.launcher.client.Ttl;
 import io.e3fx.launcher.client.Watch;
@@ -515,7 +516,7 @@ class V3ClientIT {
     }
 
     private V3Client connect(List<Endpoint> endpoints, ClientOptions options) {
-        V3Client client = new V3Client(endpoints, options.withCluster(new ClusterIdentity("/")));
+        V3Client client = new V3Client(endpoints, options.withCluster(new ClusterIdentity("/", Scheduler.SYSTEM)));
         clients.add(client);
         return client;
     }

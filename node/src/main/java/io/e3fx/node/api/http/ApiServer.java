@@ -45,12 +45,7 @@ public final class ApiServer implements AutoCloseable {
         pool.setReservedThreads(0);
         server = new Server(pool);
         server.setDynamic(false);
-        Resources resources = new Resources(
-                pool,
-                new SerialExecutor(pool),
-                new SerialExecutor(pool),
-                new BodyMemory(limits.bodyBytes()),
-                new BodyMemory(limits.responseBytes()));
+        Resources resources = Resources.on(pool, limits);
         List<Api> all = new ArrayList<>(apis);
         Rpcs counted = methods.counted(metrics.calls());
         all.add(new Gateway(counted, limits.rpc()));
@@ -72,7 +67,7 @@ public final class ApiServer implements AutoCloseable {
         }
     }
 
-    private static HttpConfiguration configuration(ApiLimits limits) {
+    static HttpConfiguration configuration(ApiLimits limits) {
         HttpConfiguration configuration = new HttpConfiguration();
         configuration.setSendServerVersion(false);
         configuration.setRequestHeaderSize(limits.head().bytes());

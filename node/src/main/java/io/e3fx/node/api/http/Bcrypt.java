@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -29,6 +30,10 @@ public final class Bcrypt {
 
     private static final int IDLE_SECONDS = 60;
 
+    /** Platform threads, because a hash would occupy the carrier of a virtual one. */
+    public static final ThreadFactory THREADS =
+            Thread.ofPlatform().name("password-", 0).daemon().factory();
+
     private final SecureRandom random = new SecureRandom();
     private final ThreadPoolExecutor threads;
 
@@ -38,14 +43,14 @@ public final class Bcrypt {
      * @param mostThreads how many work at a time
      * @param mostWaiting how many passwords may wait for one of them
      */
-    public Bcrypt(int mostThreads, int mostWaiting) {
+    public Bcrypt(int mostThreads, int mostWaiting, ThreadFactory factory) {
         threads = new ThreadPoolExecutor(
                 mostThreads,
                 mostThreads,
                 IDLE_SECONDS,
                 TimeUnit.SECONDS,
                 new ArrayBlockingQueue<>(mostWaiting),
-                Thread.ofPlatform().name("password-", 0).daemon().factory());
+                factory);
         threads.allowCoreThreadTimeOut(true);
     }
 

@@ -12,4 +12,14 @@ import java.util.concurrent.Executor;
  * @param responses the memory for response buffers that clients have not read yet
  */
 record Resources(
-        Executor pool, SerialExecutor answers, SerialExecutor events, BodyMemory bodies, BodyMemory responses) {}
+        Executor pool, SerialExecutor answers, SerialExecutor events, BodyMemory bodies, BodyMemory responses) {
+
+    static Resources on(Executor pool, ApiLimits limits) {
+        return new Resources(
+                pool,
+                new SerialExecutor(pool),
+                new SerialExecutor(pool),
+                new BodyMemory(limits.bodyBytes()),
+                new BodyMemory(limits.responseBytes()));
+    }
+}

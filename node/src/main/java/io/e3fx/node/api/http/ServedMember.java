@@ -8,6 +8,7 @@ import io.e3fx.node.stats.MemberCounters;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.concurrent.ThreadFactory;
 
 /**
  * The member behind the APIs: the parts that all of them need.
@@ -18,6 +19,7 @@ import java.util.List;
  * @param stats its counters
  * @param readiness until then only version, health, metrics and administration answer
  * @param clock stamps requests
+ * @param passwordThreads for {@link Bcrypt}
  */
 public record ServedMember(
         Self self,
@@ -25,7 +27,8 @@ public record ServedMember(
         Administration administration,
         MemberCounters stats,
         Readiness readiness,
-        InstantSource clock) {
+        InstantSource clock,
+        ThreadFactory passwordThreads) {
     /** The release of etcd that a member says it is. */
     public static final String ETCD_VERSION = "3.5.30";
 

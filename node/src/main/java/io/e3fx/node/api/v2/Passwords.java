@@ -11,6 +11,7 @@ import java.security.SecureRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
+import java.util.concurrent.ThreadFactory;
 
 /** Hashes and checks passwords by {@link Bcrypt}, and remembers the right ones. Thread-safe. */
 final class Passwords {
@@ -20,8 +21,8 @@ final class Passwords {
     /** Checks that are waited for, so that many requests of one user cost one. */
     private final ConcurrentMap<ByteBuffer, CompletableFuture<Boolean>> underWay = new ConcurrentHashMap<>();
 
-    Passwords(V2Limits.Passwords limits) {
-        bcrypt = new Bcrypt(limits.threads(), limits.waiting());
+    Passwords(V2Limits.Passwords limits, ThreadFactory threads) {
+        bcrypt = new Bcrypt(limits.threads(), limits.waiting(), threads);
         verified = new VerifiedPasswords(limits.verified(), new SecureRandom());
     }
 

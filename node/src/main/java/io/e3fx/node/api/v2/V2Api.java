@@ -44,7 +44,7 @@ public final class V2Api implements Api {
             Predicate<ServerExchange> hasAdminToken) {
         this.offer = offer;
         readiness = member.readiness();
-        Passwords passwords = new Passwords(limits.passwords());
+        Passwords passwords = new Passwords(limits.passwords(), member.passwordThreads());
         access = new AccessControl(member.consensus(), passwords);
         EndpointContext context = new EndpointContext(member.consensus(), access, member.clock(), limits);
         WatchStarter watches = new WatchStarter(hub, member.stats().metrics());

@@ -55,7 +55,7 @@ record ServiceContext(ServedMember member, Readiness store, Callers callers, Bcr
     private static final int MAX_WAITING_PASSWORDS = 64;
 
     ServiceContext(ServedMember member, Readiness store, Callers callers) {
-        this(member, store, callers, new Bcrypt(MAX_PASSWORD_THREADS, MAX_WAITING_PASSWORDS));
+        this(member, store, callers, new Bcrypt(MAX_PASSWORD_THREADS, MAX_WAITING_PASSWORDS, member.passwordThreads()));
     }
 
     /** How new an answer must be. */

@@ -3,6 +3,7 @@ package io.e3fx.node.api.v2;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.e3fx.node.api.http.Bcrypt;
 import io.e3fx.node.v2.Auth;
 import io.e3fx.node.v2.TextList;
 import io.e3fx.node.v2.V2PasswordHash;
@@ -24,7 +25,7 @@ class PasswordsTest {
     /** That of the password {@code s:t}, made by etcd. */
     private static final V2User ETCDS = user("$2a$10$E6p4L.Mp4.wnVp7UfwgyFO0j/738ixUuie3Q9cO2Sc5qqhuoGg3L2");
 
-    private final Passwords passwords = new Passwords(new V2Limits.Passwords(1, 2, 10));
+    private final Passwords passwords = new Passwords(new V2Limits.Passwords(1, 2, 10), Bcrypt.THREADS);
 
     /** Made and checked by etcd 3.4.23: of the long ones X stands for 71 letters, N for a zero byte. */
     @ParameterizedTest

@@ -13,6 +13,7 @@ import io.e3fx.messages.StatusRequest;
 import io.e3fx.messages.StatusResponse;
 import io.e3fx.messages.WatchRequest;
 import io.e3fx.node.api.http.AnswerStream.Next;
+import io.e3fx.node.api.http.Bcrypt;
 import io.e3fx.node.api.http.CallStatus;
 import io.e3fx.node.api.http.Rpc;
 import io.e3fx.node.api.http.ServedMember;
@@ -48,7 +49,8 @@ class LearnerRestrictionTest {
                 voter.administration,
                 voter.member.stats(),
                 voter.member.readiness(),
-                voter.member.clock());
+                voter.member.clock(),
+                Bcrypt.THREADS);
         methods = V3Api.rpcs(
                 learner,
                 change -> voter.consensus.propose(change).thenApply(committed -> committed.outcome()),

@@ -4,6 +4,7 @@ import com.google.protobuf.Message;
 import io.e3fx.node.InMemoryAdministration;
 import io.e3fx.node.InMemoryConsensus;
 import io.e3fx.node.api.http.AnswerStream;
+import io.e3fx.node.api.http.Bcrypt;
 import io.e3fx.node.api.http.BidiStream;
 import io.e3fx.node.api.http.Call;
 import io.e3fx.node.api.http.CallStatus;
@@ -52,7 +53,8 @@ final class ServedMethods {
                 administration,
                 MemberCounters.startingAt(ReadCounts.Reading.NONE, clock),
                 readiness,
-                clock);
+                clock,
+                Bcrypt.THREADS);
         consensus.propose(new Command.RaiseFormat(DataFormat.TWO, clock.instant()));
         consensus.propose(new Command.Publish(
                 self.id(),

@@ -15,6 +15,7 @@ import io.e3fx.messages.WatchCreateRequest.FilterType;
 import io.e3fx.messages.WatchRequest;
 import io.e3fx.messages.WatchResponse;
 import io.e3fx.node.api.http.AnswerStream.Next;
+import io.e3fx.node.api.http.Bcrypt;
 import io.e3fx.node.api.http.CallStatus;
 import io.e3fx.node.api.http.Readiness;
 import io.e3fx.node.api.http.ServedMember;
@@ -328,7 +329,13 @@ class WatcherStreamTest {
         ServedMember member = store.methods.member;
         StoreFeed feed = store.methods.feed;
         ServedMember behind = new ServedMember(
-                member.self(), member.consensus(), member.administration(), member.stats(), readiness, member.clock());
+                member.self(),
+                member.consensus(),
+                member.administration(),
+                member.stats(),
+                readiness,
+                member.clock(),
+                Bcrypt.THREADS);
         return new WatchTalk(
                 store,
                 new ServiceContext(

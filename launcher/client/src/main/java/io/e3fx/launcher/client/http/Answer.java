@@ -7,7 +7,6 @@ import io.e3fx.launcher.client.EtcdError;
 import io.e3fx.launcher.client.Reply;
 import java.io.IOException;
 import java.net.http.HttpHeaders;
-import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.time.DateTimeException;
 import java.util.OptionalInt;
@@ -35,10 +34,6 @@ public record Answer(Endpoint endpoint, int status, HttpHeaders headers, BodyStr
 
     // The most bytes of a text or an error; a longer one is none of etcd's.
     private static final int MAX_TEXT_BYTES = 1 << 20;
-
-    static Answer of(Endpoint endpoint, HttpResponse<BodyStream> response, ClientLimits limits) {
-        return new Answer(endpoint, response.statusCode(), response.headers(), response.body(), limits);
-    }
 
     /** Whether the status is one of success. */
     public boolean isSuccess() {

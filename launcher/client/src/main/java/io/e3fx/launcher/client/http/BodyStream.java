@@ -1,6 +1,7 @@
 package io.e3fx.launcher.client.http;
 
 import io.e3fx.launcher.client.FailureText;
+import io.e3fx.launcher.client.Scheduler;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InterruptedIOException;
@@ -37,6 +38,7 @@ public final class BodyStream extends InputStream implements BodySubscriber<Body
         record Closed() implements Part {}
     }
 
+    private final Scheduler scheduler;
     private final BlockingDeque<Part> parts = new LinkedBlockingDeque<>();
     private final AtomicReference<Flow.@Nullable Subscription> subscription = new AtomicReference<>();
     private volatile boolean closed;
@@ -48,7 +50,8 @@ public final class BodyStream extends InputStream implements BodySubscriber<Body
     private boolean ended;
 
     /** Creates it, before anything has come. */
-    public BodyStream(Duration idleTimeout) {
+    public BodyStream(Scheduler scheduler, Duration idleTimeout) {
+        this.scheduler = scheduler;
         this.idleTimeout = Optional.of(idleTimeout);
     }
 
@@ -69,7 +72,8 @@ public final class BodyStream extends InputStream implements BodySubscriber<Body
 
     @Override
     public void onSubscribe(Flow.Subscription given) {
-        if (closed || !subscription.compareAndSet(null, given)) {
+        // In this order, so that a concurrent close() either sees the subscription or is seen here.
+        if (!subscription.compareAndSet(null, given) || closed) {
             given.cancel();
         } else {
             given.request(1);
@@ -153,12 +157,11 @@ public final class BodyStream extends InputStream implements BodySubscriber<Body
             if (idleTimeout.isEmpty()) {
                 return parts.takeFirst();
             }
-            Part part = parts.pollFirst(idleTimeout.get().toNanos(), TimeUnit.NANOSECONDS);
-            if (part == null) {
-                throw new SocketTimeoutException(
-                        "no data received for " + idleTimeout.get().toMillis() + " ms");
-            }
-            return part;
+            Duration timeout = idleTimeout.get();
+            return scheduler
+                    .await(timeout, nanos -> Optional.ofNullable(parts.pollFirst(nanos, TimeUnit.NANOSECONDS)))
+                    .orElseThrow(
+                            () -> new SocketTimeoutException("no data received for " + timeout.toMillis() + " ms"));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("interrupted");

@@ -11,6 +11,7 @@ import io.e3fx.launcher.client.OtherClusterException;
 import io.e3fx.launcher.client.OutcomeUnknownException;
 import io.e3fx.launcher.client.RefusedException;
 import io.e3fx.launcher.client.Reply;
+import io.e3fx.launcher.client.Scheduler;
 import io.e3fx.launcher.client.ServerFaultException;
 import io.e3fx.launcher.client.UnexpectedReplyException;
 import java.io.IOException;
@@ -50,6 +51,10 @@ public final class Failover {
     /** The endpoints, in the order given. */
     public List<Endpoint> endpoints() {
         return rotation.endpoints();
+    }
+
+    public Scheduler scheduler() {
+        return transport.scheduler();
     }
 
     /** Sends a request and reads the whole answer. */
@@ -100,7 +105,7 @@ public final class Failover {
         Optional<ClusterIdentity> cluster = transport.cluster();
         long newestIndex = cluster.map(ClusterIdentity::newestIndex).orElse(0L);
         try {
-            Answer answer = Answer.of(endpoint, transport.send(endpoint, request), transport.limits());
+            Answer answer = transport.send(endpoint, request);
             if (cluster.isPresent()) {
                 boolean tellsIndex = answer.isSuccess() || answer.status() == NOT_FOUND;
                 Reply<Request> reply = answer.reply(request);

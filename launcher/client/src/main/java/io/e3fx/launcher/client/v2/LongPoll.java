@@ -52,7 +52,7 @@ record LongPoll(Failover failover) {
         Watch next = watch;
         int shortLived = 0;
         while (true) {
-            long begun = System.nanoTime();
+            long begun = failover.scheduler().nanoTime();
             try (Answer answer = failover.open(request(next))) {
                 answer.body().idleTimeout(Optional.empty());
                 OptionalLong etcdIndex = answer.reply(next).etcdIndex();
@@ -66,7 +66,7 @@ record LongPoll(Failover failover) {
                     }
                     throw new IOException("the member closed the watch");
                 } catch (IOException e) {
-                    boolean isShort = System.nanoTime() - begun < SHORT_WATCH.toNanos();
+                    boolean isShort = failover.scheduler().nanoTime() - begun < SHORT_WATCH.toNanos();
                     shortLived = isShort ? shortLived + 1 : 0;
                     UnavailableException lost = lost(answer, e);
                     if (shortLived >= MAX_SHORT_WATCHES) {

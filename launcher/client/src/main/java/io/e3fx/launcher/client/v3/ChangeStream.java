@@ -27,8 +27,6 @@ import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -65,7 +63,7 @@ final class ChangeStream implements WatchStream {
     /** A read of the next response that is in progress on another thread. */
     private @Nullable Future<Optional<WatchResponse>> readAhead;
 
-    private long nextCheckNanos = System.nanoTime();
+    private long nextCheckNanos;
     private long heldBytes;
     private volatile long revision;
     private boolean isPart;
@@ -91,6 +89,7 @@ final class ChangeStream implements WatchStream {
             boolean hasAllKeys) {
         this.hasAllKeys = hasAllKeys;
         this.calls = calls;
+        this.nextCheckNanos = calls.scheduler().nanoTime();
         this.directories = directories;
         this.opened = opened;
         this.start = start;
@@ -162,7 +161,7 @@ final class ChangeStream implements WatchStream {
                 take(response.get());
                 if (!isPart && emptied.hasCandidates() && !respondsBeforeCheck()) {
                     ready.addAll(emptied.remove(revision));
-                    nextCheckNanos = System.nanoTime() + CHECK_INTERVAL.toNanos();
+                    nextCheckNanos = calls.scheduler().nanoTime() + CHECK_INTERVAL.toNanos();
                 }
                 isComplete = !isPart && !emptied.hasCandidates();
             }
@@ -184,24 +183,18 @@ final class ChangeStream implements WatchStream {
 
     /** Waits for another response, but only until the next check is due. */
     private boolean respondsBeforeCheck() throws InterruptedException {
-        long waitNanos = nextCheckNanos - System.nanoTime();
+        long waitNanos = nextCheckNanos - calls.scheduler().nanoTime();
         return waitNanos > 0 && heldBytes <= MAX_HELD_BYTES && respondsWithin(waitNanos);
     }
 
     private boolean respondsWithin(long waitNanos) throws InterruptedException {
         if (readAhead == null) {
             FutureTask<Optional<WatchResponse>> task = new FutureTask<>(this::response);
-            Thread.startVirtualThread(task);
+            calls.scheduler().start("watch-read", task);
             readAhead = task;
         }
         try {
-            var _ = readAhead.get(waitNanos, TimeUnit.NANOSECONDS);
-            return true;
-        } catch (ExecutionException _) {
-            // finish() throws it.
-            return true;
-        } catch (TimeoutException _) {
-            return false;
+            return calls.scheduler().awaitDone(Duration.ofNanos(waitNanos), readAhead);
         } catch (InterruptedException e) {
             close();
             throw e;
@@ -303,7 +296,7 @@ final class ChangeStream implements WatchStream {
             if (isShownAsDirectory && Pairs.isDirectory(event.getKv())) {
                 continue;
             }
-            ready.add(Pairs.event(isShownAsDirectory ? path.own() : path, event, Optional.empty()));
+            ready.add(Pairs.event(isShownAsDirectory ? path.own() : path, event));
         }
         if (!isPart) {
             long header = PastChanges.isSynced(response, batchRevisions)

@@ -194,7 +194,7 @@ final class DirectoryRead {
     }
 
     private void tell(KeyValue pair) throws EtcdException, InterruptedException {
-        KeyNode node = Pairs.key(calls.path(pair.getKey()), pair, leases.left(pair.getLease()));
+        KeyNode node = leases.withTtl(Pairs.key(calls.path(pair.getKey()), pair));
         listing.child(node);
     }
 }

@@ -91,7 +91,7 @@ final class EmptyDirectories {
 
     private static Event uncovered(Key path, KeyValue pair, long revision) {
         KeyValue now = pair.toBuilder().setModRevision(revision).build();
-        return new Event(Action.SET, Pairs.key(path, now, Optional.empty()), Optional.empty());
+        return new Event(Action.SET, Pairs.key(path, now), Optional.empty());
     }
 
     /** Reads the permitted parts of one range per directory. */

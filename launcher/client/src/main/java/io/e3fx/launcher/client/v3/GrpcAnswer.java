@@ -1,18 +1,12 @@
 package io.e3fx.launcher.client.v3;
 
 import com.google.protobuf.Message;
+import io.e3fx.launcher.client.GrpcChannel;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.URLDecoder;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.util.Optional;
-import org.eclipse.jetty.client.AsyncRequestContent;
-import org.eclipse.jetty.client.Request;
-import org.eclipse.jetty.client.Response;
-import org.eclipse.jetty.http.HttpFields;
-import org.eclipse.jetty.util.Callback;
 import org.jspecify.annotations.Nullable;
 
 /** The messages of one answer as they come. {@link #next} is for one thread; {@link #close} ends it from any. */
@@ -23,28 +17,16 @@ final class GrpcAnswer<A extends Message> implements V3Transport.Responses<A> {
     /** The mark of compressed messages, for which we do not ask, and the length. */
     private static final int PREFIX_BYTES = 5;
 
-    private static final String STATUS = "grpc-status";
-
-    private final Request request;
-    private final AsyncRequestContent requests;
-    private final Response response;
+    private final GrpcChannel.Call call;
     private final InputStream body;
     private final V3Method<A> rpc;
     private final long maxBytes;
     private volatile boolean isClosed;
     private @Nullable WatchFragments fragments;
 
-    GrpcAnswer(
-            Request request,
-            AsyncRequestContent requests,
-            Response response,
-            InputStream body,
-            V3Method<A> rpc,
-            long maxBytes) {
-        this.request = request;
-        this.requests = requests;
-        this.response = response;
-        this.body = body;
+    GrpcAnswer(GrpcChannel.Call call, V3Method<A> rpc, long maxBytes) {
+        this.call = call;
+        this.body = call.responses();
         this.rpc = rpc;
         this.maxBytes = maxBytes;
     }
@@ -87,24 +69,17 @@ final class GrpcAnswer<A extends Message> implements V3Transport.Responses<A> {
         return body.readNBytes(bytes, 0, bytes.length);
     }
 
-    /** The status stands behind the messages, or in the head where there are none. */
     private void checkStatus() throws IOException, GrpcException {
-        HttpFields trailers = response.getTrailers();
-        HttpFields fields = trailers != null && trailers.contains(STATUS) ? trailers : response.getHeaders();
-        String status = fields.get(STATUS);
-        if (status == null) {
-            throw new EOFException("the response ended without a status");
-        }
-        if (!status.equals("0")) {
-            String message = Optional.ofNullable(fields.get("grpc-message")).orElse("");
-            throw new GrpcException(
-                    Integer.parseInt(status), URLDecoder.decode(message.replace("+", "%2B"), StandardCharsets.UTF_8));
+        GrpcChannel.Status status =
+                call.status().orElseThrow(() -> new EOFException("the response ended without a status"));
+        if (status.code() != 0) {
+            throw new GrpcException(status.code(), status.message());
         }
     }
 
     @Override
     public void send(Message message) {
-        requests.write(GrpcTransport.framed(message), Callback.NOOP);
+        call.send(GrpcTransport.framed(message));
     }
 
     @Override
@@ -115,6 +90,6 @@ final class GrpcAnswer<A extends Message> implements V3Transport.Responses<A> {
     @Override
     public void close() {
         isClosed = true;
-        var _ = request.abort(new IOException("closed"));
+        call.cancel();
     }
 }

@@ -4,14 +4,12 @@ import com.google.protobuf.Message;
 import io.e3fx.launcher.client.ClientLimits;
 import io.e3fx.launcher.client.ClientOptions;
 import io.e3fx.launcher.client.Endpoint;
+import io.e3fx.launcher.client.Environment;
 import io.e3fx.launcher.client.Exchange;
 import io.e3fx.launcher.client.FailureText;
+import io.e3fx.launcher.client.GrpcChannel;
 import io.e3fx.launcher.client.NoAnswerException;
-import io.e3fx.launcher.client.NotSentException;
 import io.e3fx.launcher.client.RequestListener;
-import io.e3fx.launcher.client.Tunnel;
-import io.e3fx.launcher.client.http.Relay;
-import io.e3fx.launcher.client.http.Transport;
 import io.e3fx.messages.AuthenticateRequest;
 import io.e3fx.messages.MemberListRequest;
 import io.e3fx.messages.MessageJson;
@@ -19,111 +17,46 @@ import io.e3fx.messages.RangeRequest;
 import io.e3fx.messages.TxnRequest;
 import java.io.EOFException;
 import java.io.IOException;
-import java.net.ConnectException;
-import java.net.SocketTimeoutException;
 import java.net.URI;
-import java.net.UnknownHostException;
 import java.nio.ByteBuffer;
-import java.nio.channels.UnresolvedAddressException;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
-import javax.net.ssl.SSLHandshakeException;
-import org.eclipse.jetty.client.AsyncRequestContent;
-import org.eclipse.jetty.client.HttpClient;
-import org.eclipse.jetty.client.InputStreamResponseListener;
-import org.eclipse.jetty.client.Request;
-import org.eclipse.jetty.client.Response;
-import org.eclipse.jetty.http.HttpMethod;
-import org.eclipse.jetty.http2.client.HTTP2Client;
-import org.eclipse.jetty.io.ClientConnector;
-import org.eclipse.jetty.util.Callback;
-import org.eclipse.jetty.util.HostPort;
-import org.eclipse.jetty.util.SocketAddressResolver;
-import org.eclipse.jetty.util.component.LifeCycle;
-import org.eclipse.jetty.util.ssl.SslContextFactory;
-import org.eclipse.jetty.util.thread.QueuedThreadPool;
 
 /** Sends one call of gRPC to one endpoint, over connections that are kept. Thread-safe. */
 final class GrpcTransport implements V3Transport {
 
-    private static final String CONTENT_TYPE = "application/grpc";
     private static final int PREFIX_BYTES = 5;
     private static final int OK = 200;
-    private static final int MOST_THREADS = 32;
-
-    /** A large directory comes in without waiting for each acknowledgement. */
-    private static final int WINDOW_BYTES = 8 << 20;
 
     /** A member may be at work on some gigabytes before it answers. */
     private static final Duration PATIENCE = Duration.ofMinutes(30);
 
     private static final Duration LEADER_CHECK_TIMEOUT = Duration.ofSeconds(1);
 
-    static {
-        // Jetty would start JMX to find this number, a tenth of a second for each command of ctl.
-        System.setProperty("org.eclipse.jetty.util.referencesPerCacheLine", "16");
-    }
-
     private final ClientOptions options;
     private final ClientLimits limits;
     private final Duration streamIdleTimeout;
-    private final HttpClient http;
+    private final GrpcChannel channel;
 
     GrpcTransport(ClientOptions options) {
         this.options = options;
         this.limits = options.limits();
         this.streamIdleTimeout = Duration.ZERO;
-        SslContextFactory.Client tls = new SslContextFactory.Client();
-        options.tls().ifPresent(tls::setSslContext);
-        ClientConnector connector = new ClientConnector();
-        connector.setSslContextFactory(tls);
-        // Loading TLS and the trust store is slow, so the first https request starts it.
-        connector.unmanage(tls);
-        connector.setConnectTimeout(limits.connectTimeout());
-        HTTP2Client http2 = new HTTP2Client(connector);
-        http2.setInitialSessionRecvWindow(2 * WINDOW_BYTES);
-        http2.setInitialStreamRecvWindow(WINDOW_BYTES);
-        QueuedThreadPool threads = new QueuedThreadPool(MOST_THREADS, 2);
-        threads.setName("grpc");
-        threads.setDaemon(true);
-        http = new HttpClient(new KeepAliveTransport(http2, limits.idleTimeout()));
-        http.setIdleTimeout(limits.idleTimeout().toMillis());
-        http.setExecutor(threads);
-        http.setFollowRedirects(false);
-        options.tunnel().ifPresent(tunnel -> http.setSocketAddressResolver(through(tunnel, limits.connectTimeout())));
-        try {
-            http.start();
-        } catch (Exception e) {
-            throw new IllegalStateException("cannot start the client", e);
-        }
-    }
-
-    /** Jetty resolves the host for each new connection, which then goes to a relay of its own. */
-    private static SocketAddressResolver through(Tunnel tunnel, Duration timeout) {
-        return (host, port, _, promise) -> Thread.ofVirtual()
-                .name("tunnel-connect")
-                .start(() -> {
-                    try {
-                        Endpoint member = Endpoint.parse(HostPort.normalizeHost(host) + ":" + port);
-                        promise.succeeded(List.of(Relay.once(tunnel, member, timeout)));
-                    } catch (ConnectException e) {
-                        promise.failed(e);
-                    }
-                });
+        this.channel = options.environment()
+                .network()
+                .map(Environment.Network::grpc)
+                .orElseGet(() -> new JettyChannel(options));
     }
 
     private GrpcTransport(GrpcTransport origin, ClientLimits limits) {
         this.options = origin.options;
         this.limits = limits;
         this.streamIdleTimeout = limits.idleTimeout();
-        this.http = origin.http;
+        this.channel = origin.channel;
     }
 
     @Override
@@ -232,35 +165,21 @@ final class GrpcTransport implements V3Transport {
             Map<String, String> metadata,
             Duration idleTimeout)
             throws IOException, InterruptedException {
-        if (endpoint.isSecure()) {
-            LifeCycle.start(http.getSslContextFactory());
-        }
         URI shown = URI.create(endpoint + rpc.gatewayPath());
         // The log must not show the user's password.
         boolean isLogged = !options.listener().equals(RequestListener.NONE)
                 && !(questions.getFirst() instanceof AuthenticateRequest);
         Optional<String> text = isLogged ? Optional.of(MessageJson.text(questions.getFirst())) : Optional.empty();
         options.listener().sending("POST", shown, text);
-        long began = System.nanoTime();
+        long began = options.scheduler().nanoTime();
         OptionalInt status = OptionalInt.empty();
         Optional<String> problem = Optional.of("cancelled");
         try {
-            AsyncRequestContent content = new AsyncRequestContent(CONTENT_TYPE);
-            for (int i = 0; i < questions.size(); i++) {
-                // etcd resets a stream that is still open when it has responded, and Jetty then drops the response.
-                // So END_STREAM goes with the last message and not in a frame of its own.
-                boolean isLast = idleTimeout.isPositive() && i == questions.size() - 1;
-                content.write(isLast, framed(questions.get(i)), Callback.NOOP);
-            }
-            Request request = http.newRequest(URI.create(Transport.reachable(endpoint, options) + rpc.path()))
-                    .method(HttpMethod.POST)
-                    .idleTimeout(idleTimeout.toMillis(), TimeUnit.MILLISECONDS)
-                    .headers(fields -> {
-                        fields.put("te", "trailers");
-                        metadata.forEach(fields::put);
-                    })
-                    .body(content);
-            GrpcAnswer<A> answer = send(request, content, rpc);
+            List<ByteBuffer> messages =
+                    questions.stream().map(GrpcTransport::framed).toList();
+            var start = new GrpcChannel.Start(endpoint, rpc.path(), metadata, messages, idleTimeout);
+            GrpcAnswer<A> answer =
+                    new GrpcAnswer<>(channel.open(start, limits.answerTimeout()), rpc, limits.maxReplyBytes());
             status = OptionalInt.of(OK);
             problem = Optional.empty();
             return answer;
@@ -269,8 +188,7 @@ final class GrpcTransport implements V3Transport {
             throw e;
         } finally {
             options.listener()
-                    .ended(new Exchange(
-                            "POST", shown, text, Duration.ofNanos(System.nanoTime() - began), status, problem));
+                    .ended(new Exchange("POST", shown, text, options.scheduler().since(began), status, problem));
         }
     }
 
@@ -283,46 +201,8 @@ final class GrpcTransport implements V3Transport {
                 .flip();
     }
 
-    private <A extends Message> GrpcAnswer<A> send(Request request, AsyncRequestContent content, V3Method<A> rpc)
-            throws IOException, InterruptedException {
-        InputStreamResponseListener listener = new InputStreamResponseListener();
-        request.send(listener);
-        try {
-            Response response = listener.get(limits.answerTimeout().toMillis(), TimeUnit.MILLISECONDS);
-            String type = Optional.ofNullable(response.getHeaders().get("content-type"))
-                    .orElse("");
-            if (response.getStatus() != OK || !type.startsWith(CONTENT_TYPE)) {
-                var _ = request.abort(new IOException("not a gRPC response"));
-                throw new IOException("HTTP " + response.getStatus() + ", not gRPC");
-            }
-            return new GrpcAnswer<>(request, content, response, listener.getInputStream(), rpc, limits.maxReplyBytes());
-        } catch (InterruptedException e) {
-            var _ = request.abort(e);
-            throw e;
-        } catch (TimeoutException e) {
-            var _ = request.abort(e);
-            throw new NoAnswerException(
-                    "no response within " + limits.answerTimeout().toMillis() + " ms", e);
-        } catch (ExecutionException e) {
-            Throwable cause = e.getCause() == null ? e : e.getCause();
-            if (cause instanceof ConnectException
-                    || cause instanceof SocketTimeoutException
-                    || cause instanceof UnresolvedAddressException
-                    || cause instanceof UnknownHostException
-                    || cause instanceof SSLHandshakeException) {
-                throw new NotSentException(FailureText.of(cause), cause);
-            }
-            throw new IOException(FailureText.of(cause), cause);
-        }
-    }
-
-    /** Ends what is under way. */
     @Override
     public void close() {
-        try {
-            http.stop();
-        } catch (Exception e) {
-            throw new IllegalStateException("cannot stop the client", e);
-        }
+        channel.close();
     }
 }

@@ -1,6 +1,7 @@
 package io.e3fx.launcher.client.v3;
 
 import io.e3fx.launcher.client.EtcdException;
+import io.e3fx.launcher.client.KeyNode;
 import io.e3fx.launcher.client.RefusedException;
 import io.e3fx.messages.LeaseGrantRequest;
 import io.e3fx.messages.LeaseTimeToLiveRequest;
@@ -35,6 +36,25 @@ final class KeyExpirations {
             }
         }
         return left;
+    }
+
+    /** The key with the remaining TTL of its lease. */
+    KeyNode withTtl(KeyNode node) throws EtcdException, InterruptedException {
+        return node.lease() == 0 ? node : withTtl(node, left(node.lease()));
+    }
+
+    KeyNode withTtl(KeyNode node, Optional<Duration> ttl) {
+        return new KeyNode(
+                node.key(),
+                node.value(),
+                node.isDirectory(),
+                ttl.map(calls.scheduler().instant()::plus),
+                ttl,
+                node.nodes(),
+                node.modRevision(),
+                node.createRevision(),
+                node.lease(),
+                node.version());
     }
 
     private Optional<Duration> ask(long lease) throws EtcdException, InterruptedException {

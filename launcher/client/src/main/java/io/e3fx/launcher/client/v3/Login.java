@@ -3,10 +3,12 @@ package io.e3fx.launcher.client.v3;
 import io.e3fx.launcher.client.Credentials;
 import io.e3fx.launcher.client.Endpoint;
 import io.e3fx.launcher.client.EtcdError;
+import io.e3fx.launcher.client.Scheduler;
 import io.e3fx.messages.AuthenticateRequest;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.locks.ReentrantLock;
 
 /** The login of the user. Thread-safe. */
 final class Login {
@@ -15,40 +17,57 @@ final class Login {
 
     private final Optional<Credentials> user;
     private final V3Transport transport;
+    private final Scheduler clock;
+
+    /** Not a monitor, so that a request that waits for the login of another can be cancelled. */
+    private final ReentrantLock lock = new ReentrantLock();
+
     private Optional<String> token = Optional.empty();
     private boolean isNeeded = true;
     private Optional<GrpcException> rejection = Optional.empty();
-    private long nextRenewalNanos = System.nanoTime();
+    private long nextRenewalNanos;
 
-    Login(Optional<Credentials> user, V3Transport transport) {
+    Login(Optional<Credentials> user, V3Transport transport, Scheduler clock) {
+        this.clock = clock;
+        this.nextRenewalNanos = clock.nanoTime();
         this.user = user;
         this.transport = transport;
     }
 
     /** The token of the user; absent while authentication is disabled. A rejected password is never sent again. */
-    synchronized Optional<String> token(Endpoint endpoint) throws IOException, GrpcException, InterruptedException {
-        if (rejection.isPresent()) {
-            throw rejection.get();
+    Optional<String> token(Endpoint endpoint) throws IOException, GrpcException, InterruptedException {
+        lock.lockInterruptibly();
+        try {
+            if (rejection.isPresent()) {
+                throw rejection.get();
+            }
+            if (token.isEmpty() && user.isPresent() && isNeeded) {
+                authenticate(endpoint, user.get());
+            }
+            return token;
+        } finally {
+            lock.unlock();
         }
-        if (token.isEmpty() && user.isPresent() && isNeeded) {
-            authenticate(endpoint, user.get());
-        }
-        return token;
     }
 
     /**
      * Logs in again after a request timed out. A cluster that was restored from an older snapshot does not reject a
      * token: it waits for the Raft index in it. The token is kept if the login fails, as it does without a quorum.
      */
-    synchronized void renewAfterTimeout(Endpoint endpoint) throws InterruptedException {
-        if (token.isEmpty() || user.isEmpty() || rejection.isPresent() || System.nanoTime() - nextRenewalNanos < 0) {
-            return;
-        }
-        nextRenewalNanos = System.nanoTime() + MIN_RENEWAL_INTERVAL.toNanos();
+    void renewAfterTimeout(Endpoint endpoint) throws InterruptedException {
+        lock.lockInterruptibly();
         try {
-            authenticate(endpoint, user.get());
+            if (token.isPresent()
+                    && user.isPresent()
+                    && rejection.isEmpty()
+                    && clock.nanoTime() - nextRenewalNanos >= 0) {
+                nextRenewalNanos = clock.nanoTime() + MIN_RENEWAL_INTERVAL.toNanos();
+                authenticate(endpoint, user.get());
+            }
         } catch (IOException | GrpcException _) {
             // The caller reports the timeout.
+        } finally {
+            lock.unlock();
         }
     }
 
@@ -82,8 +101,13 @@ final class Login {
                         || refusal.text().contains("user name is empty"));
     }
 
-    synchronized void forget() {
-        token = Optional.empty();
-        isNeeded = true;
+    void forget() throws InterruptedException {
+        lock.lockInterruptibly();
+        try {
+            token = Optional.empty();
+            isNeeded = true;
+        } finally {
+            lock.unlock();
+        }
     }
 }

@@ -233,8 +233,7 @@ final class MutationRun {
         Write write = part.write();
         if (!result.isApplied()) {
             return part.comparesKey() && !part.holds(found)
-                    ? Optional.of(new Outcome.Conflict(
-                            index, write, found.map(pair -> Pairs.key(write.key(), pair, Optional.empty()))))
+                    ? Optional.of(new Outcome.Conflict(index, write, found.map(pair -> Pairs.key(write.key(), pair))))
                     : Optional.empty();
         }
         return Optional.of(

@@ -7,8 +7,6 @@ import io.e3fx.launcher.client.Event;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
 import io.e3fx.messages.KeyValue;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
@@ -33,25 +31,25 @@ final class Pairs {
     }
 
     /** A key with its value, or the directory for which it stands. */
-    static KeyNode key(Key path, KeyValue pair, Optional<Duration> left) {
+    static KeyNode key(Key path, KeyValue pair) {
         if (isDirectory(pair)) {
             return directory(path, pair.getModRevision());
         }
-        return withValue(path, pair, left);
+        return withValue(path, pair);
     }
 
     /** A key of which the value was not asked for. */
     static KeyNode withoutValue(Key path, KeyValue pair) {
-        return key(path, pair, Optional.empty(), Optional.empty());
+        return node(path, pair, Optional.empty());
     }
 
-    private static KeyNode key(Key path, KeyValue pair, Optional<Bytes> value, Optional<Duration> left) {
+    private static KeyNode node(Key path, KeyValue pair, Optional<Bytes> value) {
         return new KeyNode(
                 path,
                 value,
                 false,
-                left.map(time -> Instant.now().plus(time)),
-                left,
+                Optional.empty(),
+                Optional.empty(),
                 List.of(),
                 pair.getModRevision(),
                 pair.getCreateRevision(),
@@ -59,30 +57,22 @@ final class Pairs {
                 pair.getVersion());
     }
 
-    /**
-     * A change of one key.
-     *
-     * @param left of its time, as far as that is known
-     */
-    static Event event(Key path, io.e3fx.messages.Event event, Optional<Duration> left) {
+    /** A change of one key, without TTLs. */
+    static Event event(Key path, io.e3fx.messages.Event event) {
         KeyValue pair = event.getKv();
-        Optional<KeyNode> before =
-                event.hasPrevKv() ? Optional.of(key(path, event.getPrevKv(), Optional.empty())) : Optional.empty();
+        Optional<KeyNode> before = event.hasPrevKv() ? Optional.of(key(path, event.getPrevKv())) : Optional.empty();
         if (event.getType() == io.e3fx.messages.Event.EventType.DELETE) {
             return new Event(Action.DELETE, withoutValue(path, pair), before);
         }
         boolean isNew = pair.getCreateRevision() == pair.getModRevision();
-        return new Event(isNew ? Action.CREATE : Action.SET, key(path, pair, left), before);
+        return new Event(isNew ? Action.CREATE : Action.SET, key(path, pair), before);
     }
 
     /** The change of a key between two states, without TTLs. The mark of a directory is an ordinary key here. */
     static Event event(Key path, Optional<KeyValue> before, Optional<KeyValue> after, long revision) {
-        Optional<KeyNode> previous = before.map(pair -> withValue(path, pair, Optional.empty()));
+        Optional<KeyNode> previous = before.map(pair -> withValue(path, pair));
         if (after.isPresent()) {
-            return new Event(
-                    before.isPresent() ? Action.SET : Action.CREATE,
-                    withValue(path, after.get(), Optional.empty()),
-                    previous);
+            return new Event(before.isPresent() ? Action.SET : Action.CREATE, withValue(path, after.get()), previous);
         }
         KeyValue gone = KeyValue.newBuilder()
                 .setModRevision(revision)
@@ -92,8 +82,8 @@ final class Pairs {
     }
 
     /** A key with its value, even if that is a directory marker. */
-    static KeyNode withValue(Key path, KeyValue pair, Optional<Duration> left) {
-        return key(path, pair, Optional.of(bytes(pair.getValue())), left);
+    static KeyNode withValue(Key path, KeyValue pair) {
+        return node(path, pair, Optional.of(bytes(pair.getValue())));
     }
 
     /** A directory: it is there as long as there are keys below it. */

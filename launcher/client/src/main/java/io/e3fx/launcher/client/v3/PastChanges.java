@@ -185,7 +185,7 @@ final class PastChanges {
                 revisions += pair.getModRevision() > revision ? 1 : 0;
                 revision = pair.getModRevision();
                 if (revision > seen && isWanted.test(pair.getKey())) {
-                    sink.accept(Pairs.event(calls.path(pair.getKey()), event, Optional.empty()));
+                    sink.accept(Pairs.event(calls.path(pair.getKey()), event));
                 }
             }
             if (!fragment.getFragment()) {
@@ -267,13 +267,13 @@ final class PastChanges {
     /** Closes a silent watch unless interrupted. Waits longer each time the user looks further back. */
     private Thread timeout(ChangeStream stream, ByteRange range, long since, boolean requestsProgress) {
         int steps = Long.SIZE - Long.numberOfLeadingZeros(Math.max(1, maxRevisions / KeyHistory.DEFAULT_REVISIONS));
-        return Thread.startVirtualThread(() -> {
+        return calls.scheduler().start("watch-timeout", () -> {
             try {
                 for (long i = SILENCE.multipliedBy(steps).dividedBy(PROGRESS_INTERVAL); i > 0; i--) {
                     if (requestsProgress) {
                         stream.requestProgress();
                     }
-                    Thread.sleep(PROGRESS_INTERVAL);
+                    calls.scheduler().sleep(PROGRESS_INTERVAL);
                 }
                 // A different count proves that events are due: the response to a large deletion takes long to build.
                 if (count(range, since) == count(range, newest)) {

@@ -13,7 +13,6 @@ import io.e3fx.messages.RangeResponse;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * Reads all that is below a directory at one revision, page by page in the order of the keys. Directories are told when their
@@ -158,9 +157,8 @@ final class SubtreeRead {
     }
 
     private void tell(Key path, KeyValue pair) throws EtcdException, InterruptedException {
-        KeyNode node =
-                listing.wantsValues() ? Pairs.withValue(path, pair, Optional.empty()) : Pairs.withoutValue(path, pair);
+        KeyNode node = listing.wantsValues() ? Pairs.withValue(path, pair) : Pairs.withoutValue(path, pair);
         boolean needsTtl = pair.getLease() != 0 && listing.wantsValues() && listing.wantsTime(node);
-        listing.child(needsTtl ? Pairs.withValue(path, pair, leases.left(pair.getLease())) : node);
+        listing.child(needsTtl ? leases.withTtl(Pairs.withValue(path, pair)) : node);
     }
 }

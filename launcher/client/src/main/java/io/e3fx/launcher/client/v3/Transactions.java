@@ -12,7 +12,6 @@ import io.e3fx.launcher.client.Transactional;
 import io.e3fx.launcher.client.Write;
 import io.e3fx.launcher.client.http.RawRequest;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -104,7 +103,7 @@ final class Transactions implements Transactional {
         long grantedSeconds = MutationLeases.grantedSeconds(applied.write());
         KeyExpirations expirations = new KeyExpirations(calls);
         KeyNode node = grantedSeconds > 0
-                ? withTtl(event.node(), Optional.of(Duration.ofSeconds(grantedSeconds)))
+                ? expirations.withTtl(event.node(), Optional.of(Duration.ofSeconds(grantedSeconds)))
                 : withTtl(event.node(), expirations);
         Optional<KeyNode> previous = event.prevNode().isPresent()
                 ? Optional.of(withTtl(event.prevNode().get(), expirations))
@@ -115,24 +114,10 @@ final class Transactions implements Transactional {
 
     private static KeyNode withTtl(KeyNode node, KeyExpirations expirations) throws InterruptedException {
         try {
-            return withTtl(node, expirations.left(node.lease()));
+            return expirations.withTtl(node);
         } catch (EtcdException _) {
             // The write was applied anyway.
             return node;
         }
-    }
-
-    private static KeyNode withTtl(KeyNode node, Optional<Duration> ttl) {
-        return new KeyNode(
-                node.key(),
-                node.value(),
-                node.isDirectory(),
-                ttl.map(Instant.now()::plus),
-                ttl,
-                node.nodes(),
-                node.modRevision(),
-                node.createRevision(),
-                node.lease(),
-                node.version());
     }
 }

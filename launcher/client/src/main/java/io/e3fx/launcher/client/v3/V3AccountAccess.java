@@ -30,8 +30,12 @@ import io.e3fx.messages.AuthUserGrantRoleRequest;
 import io.e3fx.messages.AuthUserListRequest;
 import io.e3fx.messages.AuthUserRevokeRoleRequest;
 import io.e3fx.messages.AuthenticateRequest;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Gatherers;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 
 /** The service Auth. Thread-safe. */
 final class V3AccountAccess implements AccountAccess {
@@ -117,37 +121,25 @@ final class V3AccountAccess implements AccountAccess {
         T ask(String name) throws EtcdException, InterruptedException;
     }
 
-    /** Carries what a question throws through a stream. */
-    private static final class Failure extends RuntimeException {
-        private static final long serialVersionUID = 1L;
-
-        private final EtcdException failure;
-
-        Failure(EtcdException failure) {
-            super(failure);
-            this.failure = failure;
-        }
-    }
-
-    /** Asks for several users or roles at the same time, because the API tells of one at a time. */
-    private static <T> List<T> each(List<String> names, Question<T> question) throws EtcdException {
+    /** Reads several users or roles concurrently, because the API returns one at a time. */
+    private <T> List<T> each(List<String> names, Question<T> question) throws EtcdException, InterruptedException {
+        ExecutorService threads =
+                Executors.newFixedThreadPool(AT_ONCE, calls.scheduler().threads("account-read"));
         try {
-            return names.stream()
-                    .gather(Gatherers.mapConcurrent(AT_ONCE, name -> answer(question, name)))
-                    .toList();
-        } catch (Failure e) {
-            throw e.failure;
-        }
-    }
-
-    private static <T> T answer(Question<T> question, String name) {
-        try {
-            return question.ask(name);
-        } catch (EtcdException e) {
-            throw new Failure(e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
+            List<T> results = new ArrayList<>();
+            for (Future<T> read : names.stream()
+                    .map(name -> threads.submit(() -> question.ask(name)))
+                    .toList()) {
+                results.add(read.get());
+            }
+            return results;
+        } catch (ExecutionException e) {
+            if (e.getCause() instanceof EtcdException failure) {
+                throw failure;
+            }
             throw new IllegalStateException(e);
+        } finally {
+            threads.shutdownNow();
         }
     }
 

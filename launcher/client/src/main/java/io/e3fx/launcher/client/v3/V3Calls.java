@@ -14,6 +14,7 @@ import io.e3fx.launcher.client.NoAnswerException;
 import io.e3fx.launcher.client.NotSentException;
 import io.e3fx.launcher.client.OtherClusterException;
 import io.e3fx.launcher.client.Reply;
+import io.e3fx.launcher.client.Scheduler;
 import io.e3fx.messages.RangeRequest;
 import io.e3fx.messages.ResponseHeader;
 import io.e3fx.messages.TxnRequest;
@@ -45,7 +46,12 @@ public final class V3Calls {
     }
 
     V3Calls(List<Endpoint> endpoints, ClientOptions options, V3Transport transport) {
-        this(endpoints, options, transport, new Login(options.credentials(), transport), new ReadableKeys());
+        this(
+                endpoints,
+                options,
+                transport,
+                new Login(options.credentials(), transport, options.scheduler()),
+                new ReadableKeys());
     }
 
     private V3Calls(
@@ -105,6 +111,10 @@ public final class V3Calls {
     /** The same for one member that works on all its data, and may be silent for long. */
     V3Calls patient(Endpoint member) {
         return new V3Calls(List.of(member), options, transport.patient(), login, readableKeys);
+    }
+
+    public Scheduler scheduler() {
+        return options.scheduler();
     }
 
     EndpointRotation rotation() {

@@ -171,10 +171,7 @@ public final class V3Client implements ClusterClient, KeyHistory, SubtreeListing
         boolean isMarked = own.isPresent() && Pairs.isDirectory(own.get());
         if (isRoot || isMarked || level.count() > 0) {
             if (own.isPresent() && !isMarked) {
-                listing.child(
-                        listing.wantsValues()
-                                ? key(path.own(), own.get())
-                                : Pairs.key(path.own(), own.get(), Optional.empty()));
+                listing.child(listing.wantsValues() ? key(path.own(), own.get()) : Pairs.key(path.own(), own.get()));
             }
             return reply.map(_ -> Pairs.directory(path, 0));
         }
@@ -232,7 +229,7 @@ public final class V3Client implements ClusterClient, KeyHistory, SubtreeListing
         List<KeyNode> nodes = new ArrayList<>();
         for (int i = 0; i < responses.size(); i++) {
             for (KeyValue pair : responses.get(i).getKvsList()) {
-                nodes.add(Pairs.withValue(readable.get(i), pair, Optional.empty()));
+                nodes.add(Pairs.withValue(readable.get(i), pair));
             }
         }
         return nodes;
@@ -244,7 +241,7 @@ public final class V3Client implements ClusterClient, KeyHistory, SubtreeListing
     }
 
     private KeyNode key(Key path, KeyValue pair) throws EtcdException, InterruptedException {
-        return Pairs.key(path, pair, new KeyExpirations(calls).left(pair.getLease()));
+        return new KeyExpirations(calls).withTtl(Pairs.key(path, pair));
     }
 
     /**
@@ -491,8 +488,7 @@ public final class V3Client implements ClusterClient, KeyHistory, SubtreeListing
                 .setSerializable(true)
                 .build();
         return calls.ask(V3Method.RANGE, request)
-                .map(found ->
-                        found.getKvsList().stream().findFirst().map(pair -> Pairs.key(key, pair, Optional.empty())));
+                .map(found -> found.getKvsList().stream().findFirst().map(pair -> Pairs.key(key, pair)));
     }
 
     @Override

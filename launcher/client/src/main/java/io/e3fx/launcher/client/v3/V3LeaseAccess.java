@@ -15,7 +15,6 @@ import io.e3fx.messages.LeaseTimeToLiveRequest;
 import io.e3fx.messages.LeaseTimeToLiveResponse;
 import io.e3fx.messages.RangeRequest;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
@@ -53,7 +52,7 @@ final class V3LeaseAccess implements LeaseAccess {
         return Optional.of(new Lease(
                 id,
                 Duration.ofSeconds(answer.getGrantedTTL()),
-                Instant.now().plusSeconds(Math.max(0, answer.getTTL())),
+                calls.scheduler().instant().plusSeconds(Math.max(0, answer.getTTL())),
                 answer.getKeysCount(),
                 answer.getKeysList().stream()
                         .sorted(ByteString.unsignedLexicographicalComparator())

@@ -1,0 +1,62 @@
+package io.e3fx.app;
+
+import atlantafx.base.controls.Notification;
+import io.e3fx.app.fx.FxExtension;
+import io.e3fx.launcher.client.ApiVersion;
+import io.e3fx.testkit.VirtualScheduler;
+import java.time.Duration;
+import java.util.concurrent.Callable;
+import org.testfx.api.FxRobot;
+
+/** Drives a window that runs on the test kit. Every input settles the app, and time passes only where the test says so. */
+final class KitDriver extends Driver {
+
+    /** Covers the app's debouncing, and one round of the member poll. */
+    private static final Duration MOMENT = Duration.ofMillis(500);
+
+    private final VirtualScheduler clock;
+
+    KitDriver(FxRobot robot, Wiring wiring, VirtualScheduler clock) {
+        super(robot, wiring);
+        this.clock = clock;
+        ((FxExtension) robot).settleWith(clock);
+    }
+
+    /** Runs the app until it is idle, without advancing the clock. */
+    void settle() {
+        clock.settle();
+    }
+
+    void advance(Duration duration) {
+        clock.advance(duration);
+    }
+
+    /** Advances the clock by half a second, then checks the condition once, on the FX thread. */
+    void expect(String what, Callable<Boolean> condition) {
+        advance(MOMENT);
+        if (!FxExtension.onFx(condition)) {
+            throw new AssertionError("expected: " + what + "; the window shows " + texts());
+        }
+    }
+
+    @Override
+    void require(String what, Callable<Boolean> condition) {
+        expect(what, condition);
+    }
+
+    @Override
+    void requireLive(ApiVersion api) {
+        expect(api + " is live", () -> isLive(api));
+    }
+
+    boolean showsToast(String text) {
+        return FxExtension.onFx(() -> robot().lookup(".toasts > .notification").queryAllAs(Notification.class).stream()
+                .anyMatch(toast -> toast.getMessage().contains(text)));
+    }
+
+    /** The app waits for its background work, which may be in a pause. */
+    @Override
+    void whileClosing() {
+        advance(DEADLINE);
+    }
+}

@@ -1,0 +1,107 @@
+package io.e3fx.app;
+
+import io.e3fx.app.fx.FxExtension;
+import io.e3fx.app.local.ClusterControl;
+import io.e3fx.app.local.ClusterTexts;
+import io.e3fx.app.local.LocalClusterControl;
+import io.e3fx.app.session.ClusterAccess;
+import io.e3fx.app.shell.Settings;
+import io.e3fx.launcher.client.ApiVersion;
+import io.e3fx.launcher.client.Endpoint;
+import io.e3fx.testkit.TestCluster;
+import io.e3fx.testkit.TestKit;
+import java.nio.file.Path;
+import java.util.Optional;
+import javafx.stage.Stage;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.function.Executable;
+import org.junit.jupiter.api.io.TempDir;
+import org.testfx.api.FxRobot;
+
+/** The whole app on the test kit, with a new window and a new cluster for each test. */
+@ExtendWith(FxExtension.class)
+abstract class KitWindow {
+
+    @AutoClose
+    final TestKit kit = new TestKit();
+
+    /** Has one member. A test may replace it before it connects. */
+    TestCluster cluster = kit.cluster();
+
+    @TempDir
+    Path home;
+
+    Wiring wiring;
+    KitDriver driver;
+
+    @BeforeEach
+    final void startApp(FxRobot robot) {
+        Settings settings = Wiring.settingsFile(Optional.of(home)).load().settings();
+        robot.interact(() -> {
+            Stage stage = new Stage();
+            stage.setX(0);
+            stage.setY(0);
+            wiring = new Wiring(
+                    stage,
+                    Optional.of(home),
+                    settings,
+                    kit.environment(),
+                    FxExtension.mailbox(kit.clock()),
+                    this::localCluster);
+            wiring.window().show();
+        });
+        driver = new KitDriver(robot, wiring, kit.clock());
+        driver.settle();
+    }
+
+    /** The real control may only be looked at: the kit cannot reach the processes that it starts. */
+    ClusterControl localCluster(Path folder, ClusterTexts texts) {
+        return new LocalClusterControl(folder, texts);
+    }
+
+    @AfterEach
+    final void quitApp() throws InterruptedException {
+        driver.close();
+    }
+
+    /** Quits the app, and starts it again with the stored settings. */
+    final void restart(Executable meanwhile) throws Throwable {
+        quitApp();
+        meanwhile.execute();
+        startApp(driver.robot());
+    }
+
+    final ClusterAccess access(ApiVersion api) {
+        return ClusterAccess.of(Endpoint.parseList(cluster.url())).with(api).in(kit.environment());
+    }
+
+    final void connect() {
+        openPage(ApiVersion.V3);
+    }
+
+    final void openPage(ApiVersion api) {
+        open(access(api));
+    }
+
+    final void open(ClusterAccess access) {
+        driver.robot().interact(() -> wiring.window().openRemote(access.in(kit.environment())));
+        driver.expect("live", () -> driver.shows("Live"));
+    }
+
+    final void put(String key, String value) {
+        cluster.put(key, value);
+    }
+
+    /** The value of a v3 key; empty if there is none. */
+    final String get(String key) {
+        return cluster.value(key).orElse("");
+    }
+
+    /** Calls a KV method of the JSON gateway. */
+    final String ask(String method, String json) {
+        return cluster.http("POST", "/v3/kv/" + method, json);
+    }
+}

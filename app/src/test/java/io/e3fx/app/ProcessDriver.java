@@ -1,0 +1,126 @@
+package io.e3fx.app;
+
+import io.e3fx.app.fx.FxExtension;
+import io.e3fx.launcher.client.ApiVersion;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.stream.Stream;
+import org.testfx.api.FxRobot;
+import org.testfx.util.WaitForAsyncUtils;
+
+/** Drives a window that runs in real time against real processes, so it must poll. Prefer {@link KitDriver}. */
+final class ProcessDriver extends Driver {
+
+    static final Duration START = Duration.ofSeconds(60);
+
+    private final ToastLog toasts = FxExtension.onFx(ToastLog::new);
+    private final HttpClient http = HttpClient.newHttpClient();
+
+    ProcessDriver(FxRobot robot, Wiring wiring) {
+        super(robot, wiring);
+    }
+
+    @Override
+    void require(String what, Callable<Boolean> condition) {
+        await(what, condition);
+    }
+
+    /** Waits until the condition holds on the FX thread. */
+    void await(String what, Callable<Boolean> condition) {
+        await(what, DEADLINE, condition);
+    }
+
+    void await(String what, Duration deadline, Callable<Boolean> condition) {
+        try {
+            WaitForAsyncUtils.waitFor(deadline.toMillis(), TimeUnit.MILLISECONDS, () -> FxExtension.onFx(condition));
+        } catch (TimeoutException e) {
+            throw new AssertionError("not in time: " + what + "; the window shows " + texts(), e);
+        }
+        FxExtension.flush();
+    }
+
+    /** Waits for a condition that blocks, such as a request to the cluster, on the test's thread. */
+    void awaitCluster(String what, Callable<Boolean> condition) {
+        try {
+            WaitForAsyncUtils.waitFor(DEADLINE.toMillis(), TimeUnit.MILLISECONDS, condition);
+        } catch (TimeoutException e) {
+            throw new AssertionError("not in time: " + what + "; the window shows " + texts(), e);
+        }
+    }
+
+    @Override
+    void requireLive(ApiVersion api) {
+        await(api + " is live", START, () -> isLive(api));
+    }
+
+    /** Whether a toast has contained this text since this driver was created. */
+    boolean showsToast(String text) {
+        return toasts.contains(text);
+    }
+
+    /** Runs the real curl; what it printed. */
+    static String curl(String... arguments) {
+        List<String> command = new ArrayList<>(List.of("curl", "-s", "-S", "-L"));
+        command.addAll(List.of(arguments));
+        try {
+            Process process =
+                    new ProcessBuilder(command).redirectErrorStream(true).start();
+            String printed = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+            process.waitFor();
+            return printed;
+        } catch (IOException e) {
+            throw new java.io.UncheckedIOException(e);
+        } catch (InterruptedException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    static boolean isCurlInstalled() {
+        return Stream.of(System.getenv().getOrDefault("PATH", "").split(java.io.File.pathSeparator))
+                .anyMatch(folder -> Files.isExecutable(Path.of(folder, "curl")));
+    }
+
+    String get(String url) {
+        return send(HttpRequest.newBuilder(URI.create(url)).build());
+    }
+
+    String put(String url, String value) {
+        return send(HttpRequest.newBuilder(URI.create(url))
+                .header("Content-Type", "application/x-www-form-urlencoded")
+                .PUT(HttpRequest.BodyPublishers.ofString(
+                        "value=" + java.net.URLEncoder.encode(value, StandardCharsets.UTF_8)))
+                .build());
+    }
+
+    String delete(String url) {
+        return send(HttpRequest.newBuilder(URI.create(url)).DELETE().build());
+    }
+
+    private String send(HttpRequest request) {
+        try {
+            return http.send(request, HttpResponse.BodyHandlers.ofString()).body();
+        } catch (IOException e) {
+            throw new java.io.UncheckedIOException(e);
+        } catch (InterruptedException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    @Override
+    void close() throws InterruptedException {
+        super.close();
+        http.close();
+    }
+}

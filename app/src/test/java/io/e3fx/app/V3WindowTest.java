@@ -1,0 +1,435 @@
+package io.e3fx.app;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.e3fx.app.events.EventsTool;
+import io.e3fx.app.events.SeenEvent;
+import io.e3fx.app.fx.FxExtension;
+import io.e3fx.app.members.MaintenanceTool;
+import io.e3fx.app.page.AppCommand;
+import io.e3fx.app.search.SearchTool;
+import io.e3fx.app.session.ClusterAccess;
+import io.e3fx.app.session.KeyAccess;
+import io.e3fx.app.session.WriteCaution;
+import io.e3fx.app.session.WriteResult;
+import io.e3fx.launcher.client.ApiVersion;
+import io.e3fx.launcher.client.Bytes;
+import io.e3fx.launcher.client.Endpoint;
+import io.e3fx.launcher.client.Key;
+import io.e3fx.launcher.client.Ttl;
+import io.e3fx.launcher.client.Write;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import javafx.scene.input.Clipboard;
+import javafx.scene.input.KeyCode;
+import org.junit.jupiter.api.Test;
+
+/** What a person does with the keys of the v3 API, from an address on. */
+class V3WindowTest extends KitWindow {
+
+    @Test
+    void anAddressIsEnoughAndWhatOthersChangeIsFollowedAndNotOverwritten() throws Exception {
+        put("/app/greeting", "hello");
+        put("plain", "no slash");
+        driver.click("#address");
+        driver.type(cluster.url());
+        driver.click("#connect");
+        driver.expect("the cluster is shown", driver::hasWorkspace);
+        driver.expect("live", () -> driver.shows("Live"));
+        driver.expect("a leader", () -> driver.count(".member-chip.leader") == 1);
+        driver.expect("the directory", () -> driver.shows("/app"));
+        driver.reveal("/app/greeting");
+        driver.expect("the value", () -> driver.value().equals("hello"));
+
+        driver.click("#edit");
+        driver.press(KeyCode.SHORTCUT, KeyCode.A);
+        driver.type("mine");
+        put("/app/greeting", "theirs");
+        driver.expect("the banner", () -> driver.showsPartly("Modified by another client"));
+        driver.click("#save");
+        driver.expect("the conflict", () -> driver.showsPartly("Not saved: modified by another client"));
+        assertThat(get("/app/greeting")).isEqualTo("theirs");
+        driver.robot().clickOn("Keep mine");
+        driver.click("#save");
+        driver.expect("mine", () -> get("/app/greeting").equals("mine"));
+
+        driver.click("#delete");
+        driver.click("#dialog-action");
+        driver.expect("it is gone", () -> get("/app/greeting").isEmpty());
+        driver.expect("its directory, too", () -> !driver.isInTree("/app"));
+        driver.click("#toast-action");
+        driver.expect("it is brought back", () -> get("/app/greeting").equals("mine"));
+        assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
+    }
+
+    @Test
+    void newKeysAreMadeWithATimeAndThatTimeIsKept() throws Exception {
+        connect();
+        driver.robot().interact(() -> driver.workspace().run(AppCommand.NEW_KEY));
+        driver.expect("the dialog", () -> driver.hasFocus("#new-path"));
+        driver.type("session/one");
+        driver.tabTo("#new-value");
+        driver.type("first");
+        driver.press(KeyCode.SHORTCUT, KeyCode.ENTER);
+        driver.expect("made", () -> get("/session/one").equals("first"));
+        driver.expect("shown", () -> driver.value().equals("first"));
+    }
+
+    @Test
+    void directoriesAreMadeByTheSeparatorThatIsChosen() {
+        put("app:db:host", "one");
+        put("app:db:port", "5432");
+        put("web/one", "1");
+        driver.click("#connect-options");
+        driver.expect("the dialog", () -> driver.count("#connect-separator") == 1);
+        driver.robot()
+                .interact(() -> driver.robot()
+                        .lookup("#connect-separator")
+                        .<Character>queryComboBox()
+                        .setValue(':'));
+        driver.click("#connect-start");
+        assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
+        driver.robot()
+                .interact(() -> driver.robot()
+                        .lookup(".connect-dialog #address")
+                        .queryTextInputControl()
+                        .setText(cluster.url()));
+        driver.click("#dialog-action");
+        driver.expect("the cluster is shown", driver::hasWorkspace);
+        driver.expect("the tree", () -> driver.isInTree(Key.parse("app", ':')));
+        driver.reveal(Key.parse("app:db:host", ':'));
+        driver.expect("the value", () -> driver.value().equals("one"));
+
+        driver.robot().interact(() -> driver.workspace().run(AppCommand.NEW_KEY));
+        driver.expect("the dialog", () -> driver.hasFocus("#new-path"));
+        driver.type("user:name");
+        driver.tabTo("#new-value");
+        driver.type("two");
+        driver.press(KeyCode.SHORTCUT, KeyCode.ENTER);
+        driver.expect("made", () -> get("app:db:user:name").equals("two"));
+        driver.expect("shown", () -> driver.value().equals("two"));
+
+        driver.reveal(Key.parse("app:db", ':'));
+        driver.robot().interact(() -> driver.workspace().run(AppCommand.RENAME));
+        driver.expect("the dialog", () -> driver.hasFocus("#transfer-place"));
+        driver.type("data");
+        driver.press(KeyCode.ENTER);
+        driver.expect("the plan", () -> driver.showsPartly("Move 3 keys"));
+        driver.expect("the focus on Cancel", () -> driver.hasFocus("#dialog-cancel"));
+        assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
+        driver.click("#dialog-action");
+        // The finished task selects its target, which must not happen after the next step.
+        driver.expect("the end of the move", () -> driver.showsToast("Moved 3 keys."));
+        assertThat(get("app:data:user:name")).isEqualTo("two");
+        assertThat(get("app:db:host")).isEmpty();
+
+        driver.reveal(Key.parse("app", ':'));
+        driver.robot().interact(() -> driver.workspace().run(AppCommand.DELETE));
+        driver.expect("the keys", () -> driver.showsPartly("Delete 3 keys"));
+        put("app:late", "kept");
+        driver.click("#dialog-action");
+        driver.expect("the report", () -> driver.showsToast("Deleted 3 keys. 1 skipped or failed."));
+        assertThat(get("app:data:host")).isEmpty();
+        assertThat(get("app:late")).isEqualTo("kept");
+        assertThat(get("web/one")).isEqualTo("1");
+    }
+
+    @Test
+    void whatAKeyWasAndWhatWasDeletedIsBroughtBack() throws Exception {
+        put("/app/greeting", "first\nline\n");
+        put("/app/greeting", "second\nline\n");
+        put("/old/a", "1");
+        put("/old/b/c", "2");
+        ask(
+                "deleterange",
+                "{\"key\":\"%s\",\"range_end\":\"%s\"}".formatted(V3Curl.base64("/old/"), V3Curl.base64("/old0")));
+        connect();
+        driver.reveal("/app/greeting");
+        driver.expect("the value", () -> driver.value().startsWith("second"));
+        driver.robot().interact(() -> driver.workspace().run(AppCommand.HISTORY));
+        driver.expect("the one before", () -> driver.isUsable("#dialog-action"));
+        driver.expect("what differs", () -> driver.isUsable("#difference"));
+        assertThat(driver.hasFocus("#past-changes")).isTrue();
+        assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
+        driver.press(KeyCode.SHORTCUT, KeyCode.ENTER);
+        driver.expect("it is back", () -> get("/app/greeting").startsWith("first"));
+        driver.click("#toast-action");
+        driver.expect("and undone", () -> get("/app/greeting").startsWith("second"));
+
+        driver.reveal("/old");
+        driver.click("#bring-back");
+        driver.expect("both keys", () -> driver.showsPartly("2 keys (2 bytes) will be restored"));
+        assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
+        driver.press(KeyCode.SHORTCUT, KeyCode.ENTER);
+        driver.expect("the folder is back", () -> get("/old/a").equals("1") && driver.isInTree("/old/b"));
+        assertThat(get("/old/b/c")).isEqualTo("2");
+        driver.click("#toast-action");
+        driver.expect("all of it is undone", () -> !driver.isInTree("/old"));
+        assertThat(get("/old/a") + get("/old/b/c")).isEmpty();
+    }
+
+    @Test
+    void theHistoryIsCompactedAndTheMembersAreDefragmented() {
+        put("/app/greeting", "first");
+        put("/app/greeting", "second");
+        connect();
+        driver.robot().interact(() -> driver.workspace().run(MaintenanceTool.OPEN));
+        driver.click("#maintenance-COMPACT");
+        driver.expect("the question", () -> driver.hasFocus("#maintenance-typed"));
+        assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
+        driver.click("#dialog-action");
+        driver.expect("done", () -> driver.showsPartly("Compacted up to revision 3. Defragment"));
+        assertThat(ask("range", "{\"key\":\"%s\",\"revision\":\"2\"}".formatted(V3Curl.base64("/app/greeting"))))
+                .contains("compacted");
+        driver.click("#maintenance-DEFRAGMENT");
+        driver.click("#dialog-action");
+        driver.expect("its size", () -> driver.showsPartly("m1: "));
+        assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
+        assertThat(get("/app/greeting")).isEqualTo("second");
+    }
+
+    /** Asks for a snapshot in this file, and waits until this is said. */
+    final void saveSnapshot(Path file, String outcome) {
+        put("/app/greeting", "hello");
+        connect();
+        driver.robot().interact(() -> driver.workspace().run(MaintenanceTool.OPEN));
+        driver.click("#maintenance-SNAPSHOT");
+        driver.expect("the question", () -> driver.hasFocus("#maintenance-typed"));
+        driver.press(KeyCode.SHORTCUT, KeyCode.A);
+        driver.type(file.toString());
+        assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
+        driver.press(KeyCode.ENTER);
+        driver.expect(outcome, () -> driver.showsPartly(outcome));
+    }
+
+    @Test
+    void whatAnyoneDoesToADirectoryIsListedFromHistoryAndAsItHappens() {
+        put("/app/greeting", "first");
+        put("/app/greeting", "second");
+        put("/else", "1");
+        ask("compaction", "{\"revision\":2}");
+        connect();
+        driver.reveal("/app");
+        driver.expect("the directory", () -> driver.isInTree("/app/greeting"));
+        driver.robot().interact(() -> driver.workspace().run(EventsTool.OPEN));
+        driver.expect("history", () -> events().equals(List.of("CHANGED /app/greeting")));
+        driver.expect("its begin", () -> driver.showsPartly("Compacted up to revision 2. Values"));
+
+        put("/app/in/new", "live");
+        put("/else", "2");
+        ask("deleterange", "{\"key\":\"%s\"}".formatted(V3Curl.base64("/app/greeting")));
+        driver.expect(
+                "what happens",
+                () -> events().equals(
+                                List.of("DELETED /app/greeting", "CREATED /app/in/new", "CHANGED /app/greeting")));
+        assertThat(driver.shows("This window")).isFalse();
+        driver.workspace().cluster().access().create(Key.of("/app/mine"), Bytes.of("1"), Ttl.NONE);
+        driver.expect("one's own", () -> driver.shows("This window"));
+
+        assertThat(driver.hasFocus("#events-table")).isTrue();
+        driver.press(KeyCode.END);
+        driver.expect("what differs", () -> driver.isUsable("#difference"));
+        assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
+        driver.robot().clickOn("/app/in/new");
+        driver.expect("the key", () -> driver.value().equals("live"));
+    }
+
+    @Test
+    void whatOthersDoToAWatchedKeyIsToldInAnotherTabToo() {
+        put("/app/greeting", "hello");
+        connect();
+        driver.reveal("/app/greeting");
+        driver.expect("the value", () -> driver.value().equals("hello"));
+        driver.robot().interact(() -> driver.workspace().run(EventsTool.WATCH));
+        driver.expect("its bell", () -> driver.count(".key-cell > .icon-bell") == 1);
+        driver.click("#edit");
+        driver.press(KeyCode.SHORTCUT, KeyCode.A);
+        driver.type("mine");
+        driver.click("#save");
+        driver.expect("saved", () -> get("/app/greeting").equals("mine"));
+
+        driver.robot().clickOn("Home");
+        driver.expect("another tab", () -> !driver.hasWorkspace());
+        put("/app/greeting", "theirs");
+        driver.expect("the notice", () -> driver.showsPartly("/app/greeting to \u201ctheirs\u201d"));
+        assertThat(driver.showsPartly("earlier change"))
+                .as("one's own is not told")
+                .isFalse();
+        assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
+        driver.click("#notice");
+        driver.expect("what it was and is", () -> driver.isUsable("#difference"));
+        assertThat(driver.count("#notice")).isZero();
+        assertThat(events().getFirst()).isEqualTo("CHANGED /app/greeting");
+    }
+
+    /** What is listed, the newest first. */
+    final List<String> events() {
+        return driver.robot().lookup("#events-table").<SeenEvent>queryTableView().getItems().stream()
+                .map(seen -> seen.kind() + " " + seen.event().node().key())
+                .toList();
+    }
+
+    @Test
+    void similarKeysHaveTheirOwnRowsAndAreOpenedAndCopiedExactly() {
+        Map<String, String> rows = Map.of("foo", "foo", "/foo", "/foo", "foo ", "\"foo \"", "foo\r", "\"foo\\r\"");
+        rows.forEach((key, row) -> put(key, "value of " + row));
+        connect();
+        rows.forEach((key, row) -> {
+            driver.expect("the row " + row, () -> driver.shows(row));
+            String exact = key.endsWith("\r") ? row : key;
+            driver.robot().interact(() -> driver.workspace().run(AppCommand.GO_TO));
+            driver.expect("the dialog", () -> driver.hasFocus("#go-to-path"));
+            driver.press(KeyCode.SHORTCUT, KeyCode.A);
+            driver.type(exact);
+            driver.press(KeyCode.ENTER);
+            driver.expect("the value of " + row, () -> driver.value().equals("value of " + row));
+            driver.robot().interact(() -> driver.workspace().run(AppCommand.COPY_PATH));
+            assertThat(FxExtension.onFx(() -> Clipboard.getSystemClipboard().getString()))
+                    .isEqualTo(exact);
+        });
+    }
+
+    @Test
+    void aDraftStaysWithItsKeyWhenThatBecomesADirectory() {
+        put("/h", "one");
+        connect();
+        driver.reveal("/h");
+        driver.expect("the value", () -> driver.value().equals("one"));
+        driver.click("#edit");
+        driver.press(KeyCode.SHORTCUT, KeyCode.A);
+        driver.type("mine");
+        put("/h/c", "child");
+        driver.expect("the directory", () -> driver.workspace().keys().isDirectory(Key.of("/h")));
+        assertThat(driver.count("#save")).isOne();
+        put("/h", "theirs");
+        driver.expect("the banner", () -> driver.showsPartly("Modified by another client"));
+        driver.robot().clickOn("Keep mine");
+        driver.click("#save");
+        driver.expect("the save", () -> get("/h").equals("mine"));
+        driver.expect("the table", () -> driver.count("#directory-table") == 1);
+        assertThat(get("/h/c")).isEqualTo("child");
+    }
+
+    @Test
+    void aKeyIsMadeWithoutASlashInFront() {
+        connect();
+        driver.robot().interact(() -> driver.workspace().run(AppCommand.NEW_KEY));
+        driver.expect("the dialog", () -> driver.hasFocus("#new-path"));
+        driver.press(KeyCode.SHORTCUT, KeyCode.A);
+        driver.type("plain");
+        driver.press(KeyCode.SHORTCUT, KeyCode.ENTER);
+        driver.expect(
+                "made",
+                () -> ask("range", "{\"key\":\"%s\"}".formatted(V3Curl.base64("plain")))
+                        .contains("\"kvs\""));
+    }
+
+    @Test
+    void bytesThatAreNoTextAreEditedWithoutLosingOne() {
+        ask("put", "{\"key\":\"%s\",\"value\":\"/wD+YQ==\"}".formatted(V3Curl.base64("/bytes")));
+        connect();
+        driver.reveal("/bytes");
+        driver.expect(
+                "bytes",
+                () -> driver.workspace().editor().stateProperty().get().shown().isPresent());
+        driver.click("#edit");
+        driver.press(KeyCode.SHORTCUT, KeyCode.END);
+        driver.type(" 0a");
+        driver.click("#save");
+        driver.expect(
+                "saved",
+                () -> ask("range", "{\"key\":\"%s\"}".formatted(V3Curl.base64("/bytes")))
+                        .contains("/wD+YQo="));
+    }
+
+    @Test
+    void aKeyIsFoundByItsValueAndItsPathCompletedAndKeptAsABookmark() {
+        put("/deep/in/a/place", "needle");
+        put("/deep/other", "hay");
+        connect();
+        driver.expect("the directory", () -> driver.shows("/deep"));
+        driver.robot().interact(() -> driver.workspace().run(SearchTool.OPEN));
+        driver.expect("the pane", () -> driver.hasFocus("#search-words"));
+        driver.type("needle");
+        driver.press(KeyCode.ENTER);
+        driver.expect("found", () -> driver.shows("/deep/in/a/place"));
+        driver.robot().clickOn(driver.label("/deep/in/a/place"));
+        driver.expect("opened", () -> driver.value().equals("needle"));
+        driver.robot().interact(() -> driver.workspace().run(SearchTool.BOOKMARK));
+        driver.expect("its star", () -> driver.count(".key-cell > .icon-star") == 1);
+        assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
+
+        driver.robot().interact(() -> driver.workspace().run(AppCommand.GO_TO));
+        driver.expect("the bookmark", () -> goToNames().contains("/deep/in/a/place"));
+        driver.type("deep/o");
+        driver.expect("the name", () -> goToNames().equals(List.of("/deep/other")));
+        assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
+        driver.press(KeyCode.DOWN);
+        driver.press(KeyCode.ENTER);
+        driver.expect("gone there", () -> driver.value().equals("hay"));
+    }
+
+    private List<String> goToNames() {
+        return FxExtension.onFx(() -> List.copyOf(
+                driver.robot().lookup("#go-to-names").<String>queryListView().getItems()));
+    }
+
+    @Test
+    void guardsKubernetesKeysThatAppearLaterButNotMaintenance() throws Exception {
+        put("/registry/services/web", "not Kubernetes");
+        connect();
+        KeyAccess keys = driver.workspace().cluster().access();
+        Write write = new Write.Set(Key.of("/x"), Bytes.of("1"), Ttl.NONE);
+        assertThat(keys.write(write)).isInstanceOf(WriteResult.Done.class);
+
+        put("/custom/secrets/default/web", "k8s:enc:aescbc:v1:key1:data");
+        driver.expect("the banner", () -> driver.count("#lift-guard") == 1);
+        driver.reveal("/x");
+        driver.expect("the value", () -> driver.value().equals("1"));
+        assertThat(driver.isUsable("#edit")).isFalse();
+        assertThat(keys.write(write)).isInstanceOf(WriteResult.NotDone.class);
+        assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
+
+        driver.click("#lift-guard");
+        driver.expect("the confirmation", () -> driver.hasFocus("#dialog-cancel"));
+        assertThat(keys.write(write)).isInstanceOf(WriteResult.NotDone.class);
+        driver.click("#dialog-action");
+        driver.expect("it can be edited", () -> driver.isUsable("#edit"));
+        assertThat(keys.write(write)).isInstanceOf(WriteResult.Done.class);
+        driver.click("#reinstate-guard");
+        driver.expect("the banner again", () -> driver.count("#lift-guard") == 1);
+        assertThat(keys.write(write)).isInstanceOf(WriteResult.NotDone.class);
+
+        driver.robot().interact(() -> driver.workspace().run(MaintenanceTool.RECLAIM));
+        driver.click("#dialog-action");
+        driver.expect("reclaimed", () -> driver.showsPartly("Compacted to revision"));
+    }
+
+    @Test
+    void whereOthersDependOnTheClusterAWordIsTypedBeforeADirectoryOrTheHistoryGoes() throws Exception {
+        put("/app/one", "1");
+        put("/app/two", "2");
+        open(ClusterAccess.of(Endpoint.parseList(cluster.url()))
+                .with(ApiVersion.V3)
+                .with(WriteCaution.PRODUCTION));
+        driver.expect("the mark", () -> driver.count("#production-mark") == 1);
+        driver.reveal("/app");
+        driver.expect("the directory", () -> driver.isInTree("/app/one"));
+        driver.robot().interact(() -> driver.workspace().run(AppCommand.DELETE));
+        driver.click("#dialog-action");
+        driver.expect("the question", () -> driver.hasFocus("#production-word"));
+        driver.type("prod");
+        driver.press(KeyCode.ENTER);
+        driver.expect("not yet", () -> driver.showsPartly("or cancel"));
+        assertThat(get("/app/one")).isEqualTo("1");
+        driver.type("uction");
+        driver.press(KeyCode.ENTER);
+        driver.expect("gone", () -> get("/app/one").isEmpty() && get("/app/two").isEmpty());
+
+        driver.robot().interact(() -> driver.workspace().run(MaintenanceTool.OPEN));
+        driver.click("#maintenance-COMPACT");
+        driver.click("#dialog-action");
+        driver.expect("the question again", () -> driver.hasFocus("#production-word"));
+    }
+}

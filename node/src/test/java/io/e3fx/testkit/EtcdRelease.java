@@ -1,0 +1,86 @@
+package io.e3fx.testkit;
+
+import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.Message;
+import io.e3fx.messages.KeyValue;
+import io.e3fx.messages.RangeRequest;
+import io.e3fx.messages.RangeResponse;
+import io.e3fx.messages.RequestOp;
+import io.e3fx.messages.ResponseOp;
+import io.e3fx.messages.StatusRequest;
+import io.e3fx.messages.StatusResponse;
+import io.e3fx.messages.TxnRequest;
+import io.e3fx.messages.TxnResponse;
+import io.e3fx.node.api.http.CallStatus;
+import io.e3fx.node.api.http.StatusCode;
+import java.io.UncheckedIOException;
+import java.util.List;
+
+/** The release whose gRPC responses a cluster of the kit gives. */
+public enum EtcdRelease {
+    /** The responses of our members, unchanged. */
+    V3_5,
+    /** With the differences in the recording {@code etcd-3.7.1.txt}, which {@code EtcdReleaseTest} replays. */
+    V3_7;
+
+    private static final long DEFAULT_QUOTA_BYTES = 2L << 30;
+
+    StatusCode code(CallStatus status) {
+        return this == V3_7 && status.message().contains("not supported for learner")
+                ? StatusCode.FAILED_PRECONDITION
+                : status.code();
+    }
+
+    Message response(SentRequest request, Message response) {
+        if (this == V3_5) {
+            return response;
+        }
+        try {
+            return switch (request.message().orElseThrow()) {
+                case RangeRequest range -> range(range, RangeResponse.parseFrom(response.toByteString()));
+                case TxnRequest txn -> txn(txn, TxnResponse.parseFrom(response.toByteString()));
+                case StatusRequest _ ->
+                    status(
+                            (StatusResponse) response,
+                            request.member().cluster().flags().quotaBytes());
+                default -> response;
+            };
+        } catch (InvalidProtocolBufferException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Keys-only ranges come from the index, which has no leases. */
+    private static RangeResponse range(RangeRequest request, RangeResponse response) {
+        RangeResponse.Builder changed = response.toBuilder();
+        if (request.getKeysOnly() && request.getSortTarget() != RangeRequest.SortTarget.VALUE) {
+            changed.getKvsBuilderList().forEach(KeyValue.Builder::clearLease);
+        }
+        return changed.build();
+    }
+
+    private static TxnResponse txn(TxnRequest request, TxnResponse response) {
+        List<RequestOp> ops = response.getSucceeded() ? request.getSuccessList() : request.getFailureList();
+        TxnResponse.Builder changed = response.toBuilder();
+        for (int i = 0; i < ops.size(); i++) {
+            ResponseOp.Builder op = changed.getResponsesBuilder(i);
+            if (op.hasResponseRange()) {
+                op.setResponseRange(range(ops.get(i).getRequestRange(), op.getResponseRange()));
+            } else if (op.hasResponseTxn()) {
+                op.setResponseTxn(txn(ops.get(i).getRequestTxn(), op.getResponseTxn()));
+            }
+        }
+        return changed.build();
+    }
+
+    private static StatusResponse status(StatusResponse response, long quotaBytes) {
+        return response.toBuilder()
+                .setVersion("3.7.1")
+                .setStorageVersion("3.7.0")
+                .setDbSizeQuota(quotaBytes > 0 ? quotaBytes : DEFAULT_QUOTA_BYTES)
+                .clearErrors()
+                .addAllErrors(
+                        response.getErrorsList().stream().map(String::strip).toList())
+                .build();
+    }
+}

@@ -1,0 +1,46 @@
+package io.e3fx.testkit;
+
+import java.util.ArrayDeque;
+import java.util.Queue;
+
+/** Holds back messages, in their order, until it is released. Thread-safe. */
+public final class Hold {
+
+    private final Queue<Runnable> held = new ArrayDeque<>();
+    private boolean isReleased;
+
+    Hold() {}
+
+    static Hold released() {
+        Hold hold = new Hold();
+        hold.release();
+        return hold;
+    }
+
+    /** Whether a message has arrived and waits. */
+    public synchronized boolean isHolding() {
+        return !held.isEmpty();
+    }
+
+    /** Delivers the waiting messages and all later ones. */
+    public void release() {
+        for (Runnable delivery = next(); delivery != null; delivery = next()) {
+            delivery.run();
+        }
+    }
+
+    private synchronized Runnable next() {
+        isReleased = held.isEmpty();
+        return held.poll();
+    }
+
+    void pass(Runnable delivery) {
+        synchronized (this) {
+            if (!isReleased) {
+                held.add(delivery);
+                return;
+            }
+        }
+        delivery.run();
+    }
+}

@@ -1,0 +1,27 @@
+package io.e3fx.testkit;
+
+import io.e3fx.node.api.v3.V3Limits;
+
+/**
+ * The configuration of a {@link TestCluster}'s members.
+ *
+ * @param quotaBytes 0 for the default
+ */
+public record MemberFlags(boolean servesV2, int maxTxnOps, long quotaBytes, EtcdRelease version) {
+
+    public static final MemberFlags DEFAULT = new MemberFlags(true, V3Limits.DEFAULT.txnOps(), 0, EtcdRelease.V3_5);
+
+    public static final MemberFlags ETCD_3_7 = new MemberFlags(false, DEFAULT.maxTxnOps, 0, EtcdRelease.V3_7);
+
+    public MemberFlags withoutV2() {
+        return new MemberFlags(false, maxTxnOps, quotaBytes, version);
+    }
+
+    public MemberFlags withMaxTxnOps(int count) {
+        return new MemberFlags(servesV2, count, quotaBytes, version);
+    }
+
+    public MemberFlags withQuotaBytes(long bytes) {
+        return new MemberFlags(servesV2, maxTxnOps, bytes, version);
+    }
+}

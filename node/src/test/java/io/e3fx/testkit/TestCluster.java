@@ -1,0 +1,286 @@
+package io.e3fx.testkit;
+
+import io.e3fx.launcher.client.ApiVersion;
+import io.e3fx.launcher.client.Bytes;
+import io.e3fx.launcher.client.ClientOptions;
+import io.e3fx.launcher.client.ClusterClient;
+import io.e3fx.launcher.client.Credentials;
+import io.e3fx.launcher.client.Endpoint;
+import io.e3fx.launcher.client.EtcdException;
+import io.e3fx.launcher.client.connect.ClusterClients;
+import io.e3fx.launcher.client.http.RawRequest;
+import io.e3fx.launcher.client.v2.V2Client;
+import io.e3fx.node.cluster.MemberId;
+import io.e3fx.node.cluster.MemberUrl;
+import io.e3fx.node.cluster.Membership;
+import io.e3fx.node.machine.Command;
+import io.e3fx.node.machine.DataFormat;
+import io.e3fx.node.machine.State;
+import io.e3fx.node.v3.Alarm;
+import io.e3fx.node.v3.ByteString;
+import io.e3fx.node.v3.Caller;
+import io.e3fx.node.v3.KeyRange;
+import io.e3fx.node.v3.KeyValue;
+import io.e3fx.node.v3.V3AuthChange;
+import io.e3fx.node.v3.V3Outcome;
+import io.e3fx.node.v3.V3PasswordHash;
+import io.e3fx.node.v3.V3Permission;
+import io.e3fx.node.v3.V3Request;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.springframework.security.crypto.bcrypt.BCrypt;
+
+/**
+ * A cluster in this process, with members {@code m1}, {@code m2} and so on; {@code m1} leads at first. The methods for v3 keys,
+ * leases and users act on the committed state, so they need no quorum or permission, and do not block. Thread-safe.
+ */
+public final class TestCluster {
+
+    public static final Credentials ROOT = new Credentials("root", "root-password");
+
+    /** The lowest that bcrypt allows. */
+    static final int BCRYPT_COST = 4;
+
+    private static final Duration HEARTBEAT = Duration.ofMillis(500);
+
+    private final TestKit kit;
+    private final String token;
+    private final MemberFlags flags;
+    private final ReplicatedLog log;
+    private final List<TestMember> members = new CopyOnWriteArrayList<>();
+    private final Traffic traffic = new Traffic();
+    private final AtomicLong lastLease = new AtomicLong(0x1000);
+
+    TestCluster(TestKit kit, String token, int size, MemberFlags flags) {
+        this.kit = kit;
+        this.token = token;
+        this.flags = flags;
+        List<String> names =
+                IntStream.rangeClosed(1, size).mapToObj(i -> "m" + i).toList();
+        Membership membership = Membership.founding(
+                names.stream().collect(Collectors.toMap(name -> name, TestCluster::peerUrls)), token);
+        State start = State.founding(membership)
+                .apply(new Command.RaiseFormat(DataFormat.TWO, now()))
+                .next();
+        log = new ReplicatedLog(start, MemberId.founding(peerUrls("m1"), token), kit.clock());
+        names.forEach(this::start);
+        log.commit(new Command.DecideClusterVersion("3.4.0", now()));
+        exchangeHeartbeats();
+    }
+
+    private static List<MemberUrl> peerUrls(String name) {
+        return List.of(new MemberUrl("http://" + name + ".invalid:2380"));
+    }
+
+    private TestMember start(String name) {
+        members.add(
+                new TestMember(this, kit.clock(), MemberId.founding(peerUrls(name), token), name, kit.freeEndpoint()));
+        return members.getLast();
+    }
+
+    private void exchangeHeartbeats() {
+        members.forEach(member -> members.forEach(member::exchangeHeartbeat));
+        kit.clock().schedule(HEARTBEAT, this::exchangeHeartbeats);
+    }
+
+    public List<TestMember> members() {
+        return List.copyOf(members);
+    }
+
+    public TestMember member(String name) {
+        return members.stream()
+                .filter(member -> member.name().equals(name))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    public List<Endpoint> endpoints() {
+        return members.stream().map(TestMember::endpoint).toList();
+    }
+
+    /** The address of the first member. */
+    public String url() {
+        return endpoints().getFirst().toString();
+    }
+
+    public Optional<TestMember> leader() {
+        return members.stream()
+                .filter(member -> log.leadership().leader().equals(Optional.of(member.id())))
+                .findFirst();
+    }
+
+    public void changeLeader(TestMember next) {
+        log.elect(next.id());
+    }
+
+    public TestMember addLearner() {
+        String name = "m" + (members.size() + 1);
+        log.commit(new Command.AddLearner(MemberId.founding(peerUrls(name), token), peerUrls(name), now()));
+        return start(name);
+    }
+
+    /** Starts a separate, empty cluster with the same cluster and member IDs. */
+    public TestCluster twin() {
+        return kit.add(new TestCluster(kit, token, state().membership().voters().size(), flags));
+    }
+
+    public Traffic traffic() {
+        return traffic;
+    }
+
+    /** The committed state, which is immutable and so also a backup. */
+    public State state() {
+        return log.applied().state();
+    }
+
+    /** Kills all members, and starts them with an earlier {@link #state}. */
+    public void restore(State backup) {
+        members.forEach(TestMember::kill);
+        log.reset(backup);
+        members.forEach(TestMember::start);
+    }
+
+    /** A client that bypasses {@link #traffic}, and is root while v3 authentication is enabled. It need not be closed. */
+    public ClusterClient otherClient(ApiVersion api) {
+        ClientOptions options = kit.unobservedOptions();
+        return ClusterClients.open(api, endpoints(), api == ApiVersion.V3 ? options.withCredentials(ROOT) : options);
+    }
+
+    /**
+     * Sends a request as curl would, bypassing {@link #traffic}, and returns the response body.
+     *
+     * @param body a form, JSON, or empty
+     */
+    public String http(String method, String target, String body) {
+        try (V2Client client = new V2Client(endpoints(), kit.unobservedOptions())) {
+            return client.send(
+                            RawRequest.parse(method, target, Optional.of(body).filter(text -> !text.isEmpty())))
+                    .body();
+        } catch (EtcdException | InterruptedException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    public long revision() {
+        return state().v3().revision();
+    }
+
+    public void put(String key, String value) {
+        put(key, value, 0);
+    }
+
+    public void put(String key, String value, long lease) {
+        put(Bytes.of(key), Bytes.of(value), lease);
+    }
+
+    public void put(Bytes key, Bytes value, long lease) {
+        commit(new V3Request.Put(
+                ByteString.owning(key.toArray()), ByteString.owning(value.toArray()), lease, Set.of()));
+    }
+
+    public void delete(String key) {
+        commit(new V3Request.DeleteRange(KeyRange.of(ByteString.of(key)), Set.of()));
+    }
+
+    public void deletePrefix(String prefix) {
+        commit(new V3Request.DeleteRange(prefix(prefix), Set.of()));
+    }
+
+    public Optional<KeyValue> entry(String key) {
+        return state().v3().keyspace().get(ByteString.of(key));
+    }
+
+    public Optional<String> value(String key) {
+        return entry(key).map(entry -> new String(entry.value().unsafeArray(), StandardCharsets.UTF_8));
+    }
+
+    /** All v3 keys, in order. */
+    public List<KeyValue> entries() {
+        return List.copyOf(state().v3().keyspace().range(KeyRange.ALL));
+    }
+
+    public void compact(long revision) {
+        commit(new V3Request.Compact(revision));
+    }
+
+    /** Grants a lease, which expires when the clock has advanced far enough. */
+    public long grantLease(Duration ttl) {
+        long id = lastLease.incrementAndGet();
+        commit(new V3Request.LeaseGrant(id, ttl.toSeconds()));
+        return id;
+    }
+
+    /** Deletes a lease and its keys now. Clients cannot tell that from an expiry. */
+    public void expireLease(long id) {
+        commit(new V3Request.LeaseRevoke(id));
+    }
+
+    public void raiseAlarm(TestMember member, Alarm.Kind kind) {
+        commit(new V3Request.Arm(new Alarm(member.id().value(), kind)));
+    }
+
+    /** Creates {@link #ROOT} and enables v3 authentication. */
+    public void enableAuth() {
+        addUser(ROOT.user());
+        commit(new V3AuthChange.Enable());
+    }
+
+    /** Creates a v3 user with a role of the same name, which may read and write these prefixes. */
+    public Credentials addUser(String name, String... prefixes) {
+        Credentials user = new Credentials(name, name + "-password");
+        commit(new V3AuthChange.AddUser(
+                name, Optional.of(new V3PasswordHash(BCrypt.hashpw(user.password(), BCrypt.gensalt(BCRYPT_COST))))));
+        commit(new V3AuthChange.AddRole(name));
+        commit(new V3AuthChange.GrantRole(name, name));
+        Stream.of(prefixes).forEach(prefix -> grant(name, V3Permission.Type.READWRITE, prefix));
+        return user;
+    }
+
+    public void grant(String role, V3Permission.Type access, String prefix) {
+        commit(new V3AuthChange.GrantPermission(role, new V3Permission(access, prefix(prefix))));
+    }
+
+    /** Commits any other v3 request, which must succeed. */
+    public void commit(V3Request<?> request) {
+        require(log.commit(new Command.OfV3<>(request, now())).outcome());
+    }
+
+    public void commit(V3AuthChange change) {
+        require(log.commit(new Command.OfV3Auth(change, new Caller.Member(), now()))
+                .outcome());
+    }
+
+    private static void require(V3Outcome<?> outcome) {
+        if (outcome instanceof V3Outcome.Refused<?> rejected) {
+            throw new IllegalStateException("rejected: " + rejected.refusal());
+        }
+    }
+
+    /** The last byte of UTF-8 is never 0xff, so it can be incremented. */
+    private static KeyRange prefix(String prefix) {
+        byte[] end = prefix.getBytes(StandardCharsets.UTF_8);
+        end[end.length - 1]++;
+        return new KeyRange(ByteString.of(prefix), ByteString.owning(end));
+    }
+
+    MemberFlags flags() {
+        return flags;
+    }
+
+    ReplicatedLog log() {
+        return log;
+    }
+
+    private Instant now() {
+        return kit.clock().instant();
+    }
+}

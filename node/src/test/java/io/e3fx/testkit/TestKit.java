@@ -1,0 +1,116 @@
+package io.e3fx.testkit;
+
+import io.e3fx.launcher.client.ClientOptions;
+import io.e3fx.launcher.client.Endpoint;
+import io.e3fx.launcher.client.Environment;
+import io.e3fx.launcher.client.GrpcChannel;
+import io.e3fx.launcher.client.HttpChannel;
+import java.net.ConnectException;
+import java.net.Socket;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
+
+/**
+ * Clusters, a network and a clock in this process, behind the client's transport. Use one per test, in an {@code @AutoClose}
+ * field. TLS, tunnels, HTTP/2 and Raft are not simulated. Thread-safe.
+ */
+public final class TestKit implements AutoCloseable {
+
+    private final VirtualScheduler clock = new VirtualScheduler();
+    private final List<TestCluster> clusters = new CopyOnWriteArrayList<>();
+    private final Environment environment = new Environment(clock, Optional.of(new KitNetwork(true)));
+
+    /** Unassigned ports, so that a client that misses the kit's network finds no real server. */
+    private final AtomicInteger nextPort = new AtomicInteger(287);
+
+    /** Starts a cluster of one member. */
+    public TestCluster cluster() {
+        return cluster(1);
+    }
+
+    public TestCluster cluster(int size) {
+        return cluster(size, MemberFlags.DEFAULT);
+    }
+
+    public TestCluster cluster(int size, MemberFlags flags) {
+        return add(new TestCluster(this, "cluster-" + clusters.size(), size, flags));
+    }
+
+    TestCluster add(TestCluster cluster) {
+        clusters.add(cluster);
+        return cluster;
+    }
+
+    /** An address at which nothing listens. */
+    public Endpoint freeEndpoint() {
+        return Endpoint.parse("http://127.0.0.1:" + nextPort.getAndIncrement());
+    }
+
+    public VirtualScheduler clock() {
+        return clock;
+    }
+
+    public Environment environment() {
+        return environment;
+    }
+
+    /** The default options of a client, in this kit. */
+    public ClientOptions options() {
+        return ClientOptions.defaults().in(environment);
+    }
+
+    ClientOptions unobservedOptions() {
+        return ClientOptions.defaults().in(new Environment(clock, Optional.of(new KitNetwork(false))));
+    }
+
+    Optional<TestMember> listeningAt(Endpoint endpoint) {
+        String url = endpoint.toString().replace("//localhost:", "//127.0.0.1:");
+        return members()
+                .filter(member ->
+                        member.isRunning() && member.endpoint().toString().equals(url))
+                .findFirst();
+    }
+
+    private Stream<TestMember> members() {
+        return clusters.stream().flatMap(cluster -> cluster.members().stream());
+    }
+
+    @Override
+    public void close() {
+        clock.close();
+        members().forEach(member -> {
+            member.kill();
+            member.server().close();
+        });
+    }
+
+    private final class KitNetwork implements Environment.Network {
+        private final boolean isIntercepted;
+
+        KitNetwork(boolean isIntercepted) {
+            this.isIntercepted = isIntercepted;
+        }
+
+        @Override
+        public HttpChannel http() {
+            return new KitChannel(TestKit.this, isIntercepted);
+        }
+
+        @Override
+        public GrpcChannel grpc() {
+            return new KitChannel(TestKit.this, isIntercepted);
+        }
+
+        /** Only tells whether a member listens: the socket is not connected. */
+        @Override
+        public Socket connect(Endpoint member, Duration timeout) throws ConnectException {
+            return listeningAt(member)
+                    .map(_ -> new Socket())
+                    .orElseThrow(() -> new ConnectException("Connection refused"));
+        }
+    }
+}

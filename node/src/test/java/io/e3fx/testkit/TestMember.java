@@ -1,0 +1,197 @@
+package io.e3fx.testkit;
+
+import io.e3fx.launcher.client.Endpoint;
+import io.e3fx.node.InMemoryApis;
+import io.e3fx.node.api.http.ApiLimits;
+import io.e3fx.node.api.http.ApiSettings;
+import io.e3fx.node.api.http.InMemoryServer;
+import io.e3fx.node.api.http.Readiness;
+import io.e3fx.node.api.http.ServedMember;
+import io.e3fx.node.api.v2.V2Api;
+import io.e3fx.node.api.v2.V2Limits;
+import io.e3fx.node.api.v3.AuthSettings;
+import io.e3fx.node.api.v3.V3Limits;
+import io.e3fx.node.cluster.DataId;
+import io.e3fx.node.cluster.MemberId;
+import io.e3fx.node.cluster.MemberUrl;
+import io.e3fx.node.machine.Command;
+import io.e3fx.node.stats.MemberCounters;
+import io.e3fx.node.stats.ReadCounts;
+import io.e3fx.node.v3.V3Request;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+
+/** A member of a {@link TestCluster}: the real APIs and state machine, without Raft, a disk or a port. Thread-safe. */
+public final class TestMember {
+
+    private static final long CAPACITY_BYTES = 1 << 30;
+
+    private final TestCluster cluster;
+    private final VirtualScheduler clock;
+    private final MemberId id;
+    private final String name;
+    private final ReplicatedLog.Replica replica;
+    private final MemberCounters stats;
+    private final Set<Roundtrip> open = ConcurrentHashMap.newKeySet();
+    private volatile Endpoint endpoint;
+    private volatile InMemoryServer server;
+    private volatile Hold frozen = Hold.released();
+    private volatile boolean isRunning;
+
+    TestMember(TestCluster cluster, VirtualScheduler clock, MemberId id, String name, Endpoint endpoint) {
+        this.cluster = cluster;
+        this.clock = clock;
+        this.id = id;
+        this.name = name;
+        this.endpoint = endpoint;
+        replica = cluster.log().join(id);
+        stats = MemberCounters.startingAt(ReadCounts.Reading.NONE, clock);
+        serve();
+        advertise(endpoint.toString());
+        if (cluster.flags().quotaBytes() > 0) {
+            cluster.commit(new V3Request.SetQuota(id.value(), cluster.flags().quotaBytes()));
+        }
+    }
+
+    private void serve() {
+        InMemoryApis apis = new InMemoryApis(replica.applied().state());
+        replica.listen(apis.listener());
+        Readiness readiness = new Readiness(Duration.ZERO);
+        readiness.ready();
+        var self = new ServedMember.Self(id, name, clock.instant(), List.of("e3fx-node", "--name", name));
+        var member = new ServedMember(self, replica, replica, stats, readiness, clock, clock.threads("password"));
+        MemberFlags flags = cluster.flags();
+        V3Limits usual = V3Limits.DEFAULT;
+        var limits = new V3Limits(flags.maxTxnOps(), usual.requestBytes(), usual.leaseSeconds(), usual.learners());
+        var auth = new AuthSettings(AuthSettings.DEFAULT.simpleTokenTtl(), TestCluster.BCRYPT_COST, Optional.empty());
+        server = new InMemoryServer(
+                new ApiSettings(List.of(), List.of(), ApiSettings.Access.DEFAULT),
+                ApiLimits.DEFAULT,
+                stats.metrics(),
+                apis.http(
+                        member,
+                        flags.servesV2() ? V2Api.Offer.SERVED : V2Api.Offer.OFF,
+                        V2Limits.DEFAULT,
+                        Optional.empty()),
+                apis.grpc(member, replica, limits, auth),
+                task -> clock.start(name, task));
+        isRunning = true;
+    }
+
+    public MemberId id() {
+        return id;
+    }
+
+    public String name() {
+        return name;
+    }
+
+    /** Where clients reach it, which need not be what it advertises. */
+    public Endpoint endpoint() {
+        return endpoint;
+    }
+
+    public boolean isRunning() {
+        return isRunning;
+    }
+
+    /** Changes the client URL in the member list. */
+    public void advertise(String url) {
+        cluster.log()
+                .commit(new Command.Publish(
+                        id,
+                        name,
+                        List.of(new MemberUrl(url)),
+                        new DataId(id.value()),
+                        CAPACITY_BYTES,
+                        clock.instant()));
+    }
+
+    /** Moves it to another address, as a port mapping does. It still advertises the old one. */
+    public void listenAt(Endpoint address) {
+        endpoint = address;
+        disconnectClients();
+    }
+
+    /** Breaks the open connections once. */
+    public void disconnectClients() {
+        List.copyOf(open).forEach(Roundtrip::abort);
+    }
+
+    /** Partitions it from its peers. Clients still reach it and its stale data. */
+    public void isolate() {
+        replica.setLink(ReplicatedLog.Link.DISCONNECTED);
+    }
+
+    /** It still reports a leader, but applies nothing. */
+    public void lag() {
+        replica.setLink(ReplicatedLog.Link.LAGGING);
+    }
+
+    /** Like SIGSTOP: connections stay open, and nothing responds. */
+    public void freeze() {
+        frozen = new Hold();
+        isolate();
+    }
+
+    /** Ends {@link #isolate}, {@link #lag} and {@link #freeze}. */
+    public void heal() {
+        replica.setLink(ReplicatedLog.Link.CONNECTED);
+        frozen.release();
+    }
+
+    public void kill() {
+        isRunning = false;
+        frozen = Hold.released();
+        isolate();
+        replica.discardRequests();
+        disconnectClients();
+    }
+
+    /** Starts it again with its data. */
+    public void start() {
+        if (!isRunning) {
+            server.close();
+            serve();
+            heal();
+        }
+    }
+
+    /** Counts a heartbeat in the metrics, from which clients learn that an unreachable peer is up. */
+    void exchangeHeartbeat(TestMember peer) {
+        if (!peer.equals(this)
+                && Stream.of(this, peer).allMatch(member -> member.replica.link() != ReplicatedLog.Link.DISCONNECTED)) {
+            stats.metrics().peers().answered(peer.id.text(), Duration.ofMillis(1));
+        }
+    }
+
+    TestCluster cluster() {
+        return cluster;
+    }
+
+    InMemoryServer server() {
+        return server;
+    }
+
+    void accept(Roundtrip roundtrip) {
+        roundtrip.register(open);
+        if (!isRunning) {
+            roundtrip.refuse();
+        }
+    }
+
+    void whenRunning(Runnable action) {
+        if (isRunning) {
+            frozen.pass(action);
+        }
+    }
+
+    @Override
+    public String toString() {
+        return name;
+    }
+}

@@ -1,0 +1,88 @@
+package io.e3fx.testkit;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+
+/** Records the requests to one cluster and injects faults into them. Thread-safe. */
+public final class Traffic {
+
+    private record Rule(Predicate<SentRequest> filter, boolean isOnce, BiConsumer<SentRequest, Roundtrip> action) {}
+
+    private final List<Rule> rules = new CopyOnWriteArrayList<>();
+    private final List<SentRequest> requests = new ArrayList<>();
+
+    Traffic() {}
+
+    /** The member executes the next matching request, but its response waits. */
+    public Hold holdNextResponse(Predicate<SentRequest> filter) {
+        Hold hold = new Hold();
+        rules.add(new Rule(filter, true, (_, roundtrip) -> roundtrip.holdResponse(hold)));
+        return hold;
+    }
+
+    /** The next matching request is delayed. It is executed on release, even if the client has given up. */
+    public Hold holdNextRequest(Predicate<SentRequest> filter) {
+        Hold hold = new Hold();
+        rules.add(new Rule(filter, true, (_, roundtrip) -> roundtrip.holdRequest(hold)));
+        return hold;
+    }
+
+    /** The member executes the next matching request, and the connection breaks before the response. */
+    public void dropNextResponse(Predicate<SentRequest> filter) {
+        dropNextResponse(filter, () -> {});
+    }
+
+    /** The same, with an action between the two. */
+    public void dropNextResponse(Predicate<SentRequest> filter, Runnable meanwhile) {
+        rules.add(new Rule(filter, true, (_, roundtrip) -> roundtrip.dropResponse(meanwhile)));
+    }
+
+    /** The connection breaks before the member executes the next matching request. The client cannot know that. */
+    public void dropNextRequest(Predicate<SentRequest> filter) {
+        rules.add(new Rule(filter, true, (_, roundtrip) -> roundtrip.abort()));
+    }
+
+    /** The connection for the next matching request is refused. */
+    public void refuseNext(Predicate<SentRequest> filter) {
+        rules.add(new Rule(filter, true, (_, roundtrip) -> roundtrip.refuse()));
+    }
+
+    /** Runs on the sender's thread, for what another client does just before. */
+    public void beforeNext(Predicate<SentRequest> filter, Runnable action) {
+        rules.add(new Rule(filter, true, (_, _) -> action.run()));
+    }
+
+    public void beforeEach(Predicate<SentRequest> filter, Consumer<SentRequest> action) {
+        rules.add(new Rule(filter, false, (request, _) -> action.accept(request)));
+    }
+
+    /** Removes the faults and actions that are still armed. */
+    public void clearFaults() {
+        rules.clear();
+    }
+
+    /** The requests since the last call. */
+    public synchronized List<SentRequest> takeRequests() {
+        List<SentRequest> taken = List.copyOf(requests);
+        requests.clear();
+        return taken;
+    }
+
+    /** A request uses up at most one of the rules for a next request, so they can be queued. */
+    void intercept(SentRequest request, Roundtrip roundtrip) {
+        synchronized (this) {
+            requests.add(request);
+        }
+        boolean hasUsedOne = false;
+        for (Rule rule : rules) {
+            if (rule.filter().test(request) && (!rule.isOnce() || (!hasUsedOne && rules.remove(rule)))) {
+                hasUsedOne |= rule.isOnce();
+                rule.action().accept(request, roundtrip);
+            }
+        }
+    }
+}

@@ -1,0 +1,290 @@
+package io.e3fx.testkit;
+
+import io.e3fx.launcher.client.Scheduler;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.NavigableSet;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * A clock that moves only when a test advances it, and threads that can be observed until they all wait. Timers fire one at a
+ * time, each after the work of the previous one has settled.
+ *
+ * <p>A timed wait on a foreign thread, such as the test's own, advances the clock instead of blocking. A thread that waits for a
+ * real socket or process counts as idle. One that waits for a monitor counts as busy, so code must not hold a monitor across a
+ * request.
+ */
+public final class VirtualScheduler implements Scheduler, AutoCloseable {
+
+    private static final Instant START = Instant.parse("2026-01-01T12:00:00Z");
+
+    /** In real time. Only detects a hang. */
+    private static final Duration MAX_BUSY = Duration.ofSeconds(60);
+
+    /** In virtual time; longer than any retry loop. */
+    private static final Duration MAX_CALL = Duration.ofHours(1);
+
+    private static final long SCAN_PAUSE_NANOS = 50_000;
+
+    private record Timer(long dueNanos, long sequence, Runnable action) {}
+
+    private final Set<Thread> threads = ConcurrentHashMap.newKeySet();
+    private final NavigableSet<Timer> timers = new ConcurrentSkipListSet<>(
+            Comparator.comparingLong(Timer::dueNanos).thenComparingLong(Timer::sequence));
+    private final Queue<Throwable> failures = new ConcurrentLinkedQueue<>();
+    private final AtomicLong activity = new AtomicLong();
+    private final AtomicLong nanos = new AtomicLong();
+    private final Set<Future<?>> foreignWork = ConcurrentHashMap.newKeySet();
+    private volatile Runnable flush = () -> {};
+    private volatile boolean isClosed;
+
+    @Override
+    public Instant instant() {
+        return START.plusNanos(nanos.get());
+    }
+
+    @Override
+    public long nanoTime() {
+        return nanos.get();
+    }
+
+    @Override
+    public ThreadFactory threads(String name) {
+        return task -> {
+            Thread thread = Thread.ofVirtual()
+                    .name(name)
+                    .uncaughtExceptionHandler((_, failure) -> failures.add(failure))
+                    .unstarted(() -> run(task));
+            threads.add(thread);
+            activity.incrementAndGet();
+            return thread;
+        };
+    }
+
+    private void run(Runnable task) {
+        try {
+            task.run();
+        } catch (RuntimeException | Error failure) {
+            failures.add(failure);
+        } finally {
+            activity.incrementAndGet();
+            threads.remove(Thread.currentThread());
+        }
+    }
+
+    @Override
+    public <T> Optional<T> await(Duration timeout, TimedWait<T> wait) throws InterruptedException {
+        if (isClosed) {
+            throw new InterruptedException("the test has ended");
+        }
+        if (!timeout.isPositive()) {
+            return wait.poll(0);
+        }
+        return threads.contains(Thread.currentThread()) ? block(timeout, wait) : drive(timeout, wait);
+    }
+
+    /** The timer ends the wait with an interrupt, which cannot race with another one: all threads are idle then. */
+    private <T> Optional<T> block(Duration timeout, TimedWait<T> wait) throws InterruptedException {
+        Timer timer = add(timeout, Thread.currentThread()::interrupt);
+        try {
+            return wait.poll(MAX_CALL.toNanos());
+        } catch (InterruptedException e) {
+            if (timers.contains(timer)) {
+                throw e;
+            }
+            return wait.poll(0);
+        } finally {
+            timers.remove(timer);
+        }
+    }
+
+    private <T> Optional<T> drive(Duration timeout, TimedWait<T> wait) throws InterruptedException {
+        long endNanos = nanos.get() + timeout.toNanos();
+        Optional<T> result = wait.poll(0);
+        while (result.isEmpty()) {
+            awaitIdle();
+            result = wait.poll(0);
+            if (result.isEmpty() && !fireNext(endNanos)) {
+                break;
+            }
+        }
+        return result;
+    }
+
+    /** Runs the action after a delay, on the thread that advances the clock. */
+    public void schedule(Duration delay, Runnable action) {
+        add(delay, action);
+    }
+
+    private Timer add(Duration delay, Runnable action) {
+        Timer timer = new Timer(nanos.get() + delay.toNanos(), activity.incrementAndGet(), action);
+        timers.add(timer);
+        return timer;
+    }
+
+    /**
+     * Makes {@link #settle} include an event loop, such as the FX thread.
+     *
+     * @param drain returns when the loop has run all that is queued
+     * @return posts to the loop, until the test ends
+     */
+    public Executor include(Executor loop, Runnable drain) {
+        flush = drain;
+        return task -> {
+            activity.incrementAndGet();
+            loop.execute(() -> {
+                if (!isClosed) {
+                    task.run();
+                }
+            });
+        };
+    }
+
+    /** Makes {@link #settle} wait for work on a thread that this scheduler did not create. */
+    void include(CompletableFuture<?> work) {
+        foreignWork.add(work);
+        var _ = work.whenComplete((_, _) -> {
+            activity.incrementAndGet();
+            foreignWork.remove(work);
+        });
+    }
+
+    /**
+     * Returns when nothing more can happen unless time passes.
+     *
+     * @throws AssertionError if a thread has had an uncaught exception
+     */
+    public void settle() {
+        long deadlineNanos = System.nanoTime() + MAX_BUSY.toNanos();
+        long before;
+        long after = awaitIdle();
+        do {
+            before = after;
+            flush.run();
+            after = awaitIdle();
+            checkHang(deadlineNanos);
+        } while (after != before);
+        Throwable failure = failures.poll();
+        if (failure != null) {
+            throw new AssertionError("uncaught exception: " + failure, failure);
+        }
+    }
+
+    /** Moves the clock forward, and settles before and after each timer. */
+    public void advance(Duration duration) {
+        long endNanos = nanos.get() + duration.toNanos();
+        do {
+            settle();
+        } while (fireNext(endNanos));
+    }
+
+    /** Starts blocking work, and settles. */
+    public <T> Future<T> submit(Callable<T> work) {
+        FutureTask<T> task = new FutureTask<>(work);
+        start("test", task);
+        settle();
+        return task;
+    }
+
+    /** Runs blocking work that starts threads of its own, and advances the clock as far as it needs. */
+    public <T> T call(Callable<T> work) {
+        FutureTask<T> task = new FutureTask<>(work);
+        start("test", task);
+        try {
+            if (!awaitDone(MAX_CALL, task)) {
+                throw new AssertionError("the call does not return\n" + stacks(_ -> true));
+            }
+            return task.get();
+        } catch (InterruptedException e) {
+            throw new IllegalStateException(e);
+        } catch (ExecutionException e) {
+            if (e.getCause() instanceof Error error) {
+                throw error;
+            }
+            throw e.getCause() instanceof RuntimeException unchecked
+                    ? unchecked
+                    : new CompletionException(e.getCause());
+        }
+    }
+
+    /** Returns false, with the clock at the end, if no timer is due by then. */
+    private boolean fireNext(long endNanos) {
+        Timer next = timers.stream()
+                .findFirst()
+                .filter(timer -> timer.dueNanos() <= endNanos)
+                .orElse(null);
+        nanos.accumulateAndGet(next == null ? endNanos : next.dueNanos(), Math::max);
+        if (next != null && timers.remove(next)) {
+            next.action().run();
+        }
+        return next != null;
+    }
+
+    /**
+     * A virtual thread is runnable from the moment it is woken. A scan is not atomic, though, so two in a row must find nothing.
+     *
+     * @return the activity count
+     */
+    private long awaitIdle() {
+        long deadlineNanos = System.nanoTime() + MAX_BUSY.toNanos();
+        while (true) {
+            long before = activity.get();
+            if (IntStream.range(0, 2).allMatch(_ -> isIdle()) && activity.get() == before) {
+                return before;
+            }
+            checkHang(deadlineNanos);
+            LockSupport.parkNanos(SCAN_PAUSE_NANOS);
+        }
+    }
+
+    private boolean isIdle() {
+        return foreignWork.isEmpty() && threads.stream().noneMatch(VirtualScheduler::isBusy);
+    }
+
+    private static boolean isBusy(Thread thread) {
+        Thread.State state = thread.getState();
+        return state == Thread.State.RUNNABLE || state == Thread.State.BLOCKED;
+    }
+
+    private void checkHang(long deadlineNanos) {
+        if (System.nanoTime() - deadlineNanos > 0) {
+            throw new AssertionError("the threads do not settle\n" + stacks(VirtualScheduler::isBusy));
+        }
+    }
+
+    private String stacks(Predicate<Thread> filter) {
+        return threads.stream()
+                .filter(filter)
+                .map(thread -> Stream.of(thread.getStackTrace())
+                        .map(frame -> "\n    " + frame)
+                        .collect(Collectors.joining("", thread.toString(), "\n")))
+                .collect(Collectors.joining());
+    }
+
+    /** Interrupts the remaining threads. */
+    @Override
+    public void close() {
+        isClosed = true;
+        threads.forEach(Thread::interrupt);
+    }
+}

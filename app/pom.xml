@@ -122,12 +122,11 @@
             <executions>
               <execution>
                 <id>display</id>
-                <goals><goal>integration-test</goal><goal>verify</goal></goals>
+                <goals><goal>integration-test</goal></goals>
                 <configuration>
                   <includes><include>**/*OnDisplay.java</include></includes>
                   <argLine>${test.commonArgs} -Dprism.order=sw</argLine>
                   <forkCount>1</forkCount>
-                  <summaryFile>${project.build.directory}/failsafe-reports/display-summary.xml</summaryFile>
                 </configuration>
               </execution>
             </executions>

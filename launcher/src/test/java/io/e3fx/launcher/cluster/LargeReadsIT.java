@@ -74,6 +74,8 @@ class LargeReadsIT {
                 NodeCommand.of(NodeRuntime.find(), cluster, only).arguments());
         // It would compact the deleted values at the quota before the watchers read them.
         command.remove("--auto-compaction-near-quota");
+        // Unlike most members in tests, this one works hard enough to need the optimizing compiler.
+        command.add(command.indexOf("-jar"), "-XX:TieredStopAtLevel=4");
         process = new ProcessBuilder(command)
                 .redirectErrorStream(true)
                 .redirectOutput(only.logFile().toFile())

@@ -6,8 +6,8 @@
   <name>e3fx app</name>
 
   <properties>
-    <!-- TestFX moves the mouse in up to 200 steps by default. -->
-    <test.argLine>-Dglass.platform=Headless -Dprism.order=sw -Dtestfx.robot.move_max_count=4</test.argLine>
+    <!-- TestFX moves the mouse in up to 200 steps by default. Headless windows are laid out, but not painted; that mode trips an assertion in JavaFX. -->
+    <test.argLine>-Dglass.platform=Headless -Dprism.order=sw -Dtestfx.robot.move_max_count=4 -Dquantum.norenderjobs=true -da:com.sun.javafx...</test.argLine>
   </properties>
 
   <dependencies>

@@ -7,7 +7,9 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
+import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
@@ -226,6 +228,33 @@ class ArchitectureTest {
             .resideOutsideOfPackage("..fx..")
             .should()
             .callMethod(Platform.class, "runLater", Runnable.class);
+
+    /**
+     * Otherwise a test can neither advance the time nor settle. The exceptions wait for real processes and sockets, or bound CPU
+     * time.
+     */
+    @ArchTest
+    static void timeAndThreadsComeFromTheScheduler(JavaClasses app) {
+        ArchRule rule = noClasses()
+                .that()
+                .resideOutsideOfPackage("..ssh..")
+                .and()
+                .haveNameNotMatching(
+                        ".*\\.(Scheduler|Wiring|LocalClusterControl|TimedPattern|JdkChannel|JettyChannel|Relay|TunnelProxy)(\\$.*)?")
+                .should()
+                .accessTargetWhere(
+                        DescribedPredicate.describe(
+                                "it reads the system's time or starts a thread",
+                                access -> access.getTarget()
+                                        .getFullName()
+                                        .matches(
+                                                "java.*\\.(Thread\\.(sleep|of|startVirtual)|System\\.(nanoTime|currentTime)|Instant\\.now"
+                                                        + "|InstantSource\\.system|Executors\\.newVirtual|Gatherers\\.mapConcurrent).*")));
+        rule.check(app);
+        rule.check(new ClassFileImporter()
+                .withImportOption(new ImportOption.DoNotIncludeTests())
+                .importPackagesOf(ClusterClient.class));
+    }
 
     @ArchTest
     static final ArchRule looksAreMadeByStyleSheetsAlone =

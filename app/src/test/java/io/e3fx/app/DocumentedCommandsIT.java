@@ -68,7 +68,8 @@ class DocumentedCommandsIT {
         Files.copy(Path.of("../packaging/start.sh"), folder.resolve("packaging/start.sh"));
         Files.writeString(runs.resolve("current"), "1");
         Files.createSymbolicLink(
-                lib.resolve("node"), Path.of("../node/target/lib").toRealPath());
+                lib.resolve("node"),
+                Path.of(System.getProperty("e3fx.node.lib")).toRealPath());
         Files.createSymbolicLink(lib.resolve("app"), Path.of("target/lib").toRealPath());
         Files.createSymbolicLink(lib.resolve("javafx"), Path.of("target/javafx").toRealPath());
     }

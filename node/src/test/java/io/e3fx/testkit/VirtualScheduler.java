@@ -1,6 +1,7 @@
 package io.e3fx.testkit;
 
 import io.e3fx.launcher.client.Scheduler;
+import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -23,8 +24,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import jdk.management.VirtualThreadSchedulerMXBean;
 
 /**
  * A clock that moves only when a test advances it, and threads that can be observed until they all wait. Timers fire one at a
@@ -45,6 +46,9 @@ public final class VirtualScheduler implements Scheduler, AutoCloseable {
     private static final Duration MAX_CALL = Duration.ofHours(1);
 
     private static final long SCAN_PAUSE_NANOS = 50_000;
+
+    private static final VirtualThreadSchedulerMXBean CARRIERS =
+            ManagementFactory.getPlatformMXBean(VirtualThreadSchedulerMXBean.class);
 
     private record Timer(long dueNanos, long sequence, Runnable action) {}
 
@@ -241,7 +245,8 @@ public final class VirtualScheduler implements Scheduler, AutoCloseable {
     }
 
     /**
-     * A virtual thread is runnable from the moment it is woken. A scan is not atomic, though, so two in a row must find nothing.
+     * A virtual thread is runnable from the moment it is woken. A scan is not atomic, though, and can miss threads that wake each
+     * other. The number of busy carrier threads is atomic, but omits threads that wait for a monitor.
      *
      * @return the activity count
      */
@@ -249,7 +254,7 @@ public final class VirtualScheduler implements Scheduler, AutoCloseable {
         long deadlineNanos = System.nanoTime() + MAX_BUSY.toNanos();
         while (true) {
             long before = activity.get();
-            if (IntStream.range(0, 2).allMatch(_ -> isIdle()) && activity.get() == before) {
+            if (isIdle() && CARRIERS.getMountedVirtualThreadCount() == 0 && isIdle() && activity.get() == before) {
                 return before;
             }
             checkHang(deadlineNanos);

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.e3fx.app.accounts.AccountSelection.Action;
 import io.e3fx.app.fx.Background;
 import io.e3fx.app.fx.FxExtension;
-import io.e3fx.app.fx.FxMailbox;
 import io.e3fx.app.fx.Texts;
 import io.e3fx.app.session.FakeAccounts;
 import io.e3fx.app.session.ProblemTexts;
@@ -15,14 +14,14 @@ import io.e3fx.launcher.client.Credentials;
 import io.e3fx.launcher.client.Permission;
 import io.e3fx.launcher.client.Permission.Access;
 import io.e3fx.launcher.client.Permission.Keys;
-import io.e3fx.launcher.client.Scheduler;
+import io.e3fx.testkit.VirtualScheduler;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import javafx.application.Platform;
 import javafx.scene.Scene;
 import javafx.stage.Stage;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.testfx.api.FxRobot;
@@ -30,6 +29,9 @@ import org.testfx.framework.junit5.Start;
 
 @ExtendWith(FxExtension.class)
 class AccountsViewTest {
+
+    @AutoClose
+    private final VirtualScheduler clock = new VirtualScheduler();
 
     private final FakeAccounts cluster = new FakeAccounts();
     private final List<Action> asked = new ArrayList<>();
@@ -53,9 +55,7 @@ class AccountsViewTest {
         Texts texts = Texts.load();
         // What is read again later waits on a thread of its own.
         model = new AccountsViewModel(
-                cluster.accounts("root"),
-                new Background(
-                        work -> Thread.ofVirtual().start(work), new FxMailbox(Scheduler.SYSTEM, Platform::runLater)));
+                cluster.accounts("root"), new Background(clock.executor("test"), FxExtension.mailbox(clock)));
         view = new AccountsView(model, texts, new ProblemTexts(texts::get), asked::add);
         stage.setScene(new Scene(view, 1100, 600));
         stage.show();
@@ -68,8 +68,8 @@ class AccountsViewTest {
 
     @Test
     void theRootRoleHasFullAccessAndAUserHasThePermissionsOfItsRoles(FxRobot robot) throws Exception {
-        await(robot, "#accounts-roles", "Full access");
-        await(robot, "#accounts-users", "bob");
+        expect(robot, "#accounts-roles", "Full access");
+        expect(robot, "#accounts-users", "bob");
         robot.clickOn("bob");
         assertThat(robot.lookup("#accounts-granted").queryListView().getItems())
                 .containsExactly("Read and write: /app/* (role editors)");
@@ -77,7 +77,7 @@ class AccountsViewTest {
 
     @Test
     void eachUserHasItsRolesAndEachRoleWhatItAllows(FxRobot robot) throws Exception {
-        await(robot, "#accounts-users", "bob");
+        expect(robot, "#accounts-users", "bob");
         assertThat(robot.lookup("#accounts-roles").queryTableView().getItems()).hasSize(2);
         assertThat(robot.lookup("/app/*").tryQuery()).isPresent();
         robot.clickOn("bob").clickOn("#accounts-SET_ROLES");
@@ -86,7 +86,7 @@ class AccountsViewTest {
 
     @Test
     void whatCanNotBeDoneIsNotOfferedAndTheReasonSaid(FxRobot robot) throws Exception {
-        await(robot, "#accounts-users", "bob");
+        expect(robot, "#accounts-users", "bob");
         robot.clickOn("bob");
         assertThat(robot.lookup("#accounts-remark").queryLabeled().isVisible()).isFalse();
         robot.interact(() -> model.choose(model.chosenProperty()
@@ -105,19 +105,17 @@ class AccountsViewTest {
 
     @Test
     void whatIsChangedIsShownAndTheChoiceStays(FxRobot robot) throws Exception {
-        await(robot, "#accounts-users", "bob");
+        expect(robot, "#accounts-users", "bob");
         robot.clickOn("bob");
         List<Optional<?>> ends = new ArrayList<>();
         robot.interact(() -> model.apply(List.of(new AccountChange.GrantRole("bob", "root")), ends::add));
-        await(robot, "#accounts-users", "editors, root");
+        expect(robot, "#accounts-users", "editors, root");
         assertThat(ends).containsExactly(Optional.empty());
         assertThat(robot.lookup("#accounts-SET_ROLES").query().isDisabled()).isFalse();
     }
 
-    private static void await(FxRobot robot, String table, String text) throws Exception {
-        org.testfx.util.WaitForAsyncUtils.waitFor(
-                10,
-                java.util.concurrent.TimeUnit.SECONDS,
-                () -> robot.from(robot.lookup(table)).lookup(text).tryQuery().isPresent());
+    private void expect(FxRobot robot, String table, String text) {
+        clock.settle();
+        assertThat(robot.from(robot.lookup(table)).lookup(text).tryQuery()).isPresent();
     }
 }

@@ -2,10 +2,8 @@ package io.e3fx.app.connect;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.sun.net.httpserver.HttpServer;
 import io.e3fx.app.fx.Background;
 import io.e3fx.app.fx.FxExtension;
-import io.e3fx.app.fx.FxMailbox;
 import io.e3fx.app.fx.Texts;
 import io.e3fx.app.session.CheckStep;
 import io.e3fx.app.session.ClusterAccess;
@@ -15,16 +13,15 @@ import io.e3fx.app.ssh.SshHost;
 import io.e3fx.app.ssh.SshPrompt;
 import io.e3fx.app.ssh.SshTunnels;
 import io.e3fx.launcher.client.Endpoint;
-import io.e3fx.launcher.client.Environment;
-import io.e3fx.launcher.client.Scheduler;
 import io.e3fx.launcher.client.tls.TlsFiles;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.net.ServerSocket;
+import io.e3fx.testkit.MemberFlags;
+import io.e3fx.testkit.TestCluster;
+import io.e3fx.testkit.TestKit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
@@ -40,6 +37,7 @@ import javafx.scene.layout.StackPane;
 import javafx.stage.Stage;
 import javafx.stage.Window;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.testfx.api.FxRobot;
@@ -49,7 +47,10 @@ import org.testfx.util.WaitForAsyncUtils;
 @ExtendWith(FxExtension.class)
 class ConnectDialogTest {
 
-    private final ExecutorService executor = Scheduler.SYSTEM.executor("test");
+    @AutoClose
+    private final TestKit kit = new TestKit();
+
+    private final ExecutorService executor = kit.clock().executor("test");
     private final List<ClusterAccess> opened = new ArrayList<>();
     private final List<Connection> saved = new ArrayList<>();
     private ConnectDialog dialog;
@@ -60,11 +61,11 @@ class ConnectDialogTest {
         stage.setScene(new Scene(new StackPane(), 800, 600));
         stage.show();
         Texts texts = Texts.load();
-        prompts = SshPromptDialog.handler(() -> stage, FxMailbox.onPulse(), texts);
+        prompts = SshPromptDialog.handler(() -> stage, FxExtension.mailbox(kit.clock()), texts);
         dialog = new ConnectDialog(
                 stage,
-                new Background(executor, FxMailbox.onPulse()),
-                Environment.SYSTEM,
+                new Background(executor, FxExtension.mailbox(kit.clock())),
+                kit.environment(),
                 new SshTunnels(List.of("/nonexistent/ssh"), _ -> Optional.empty()),
                 texts,
                 new ProblemTexts(texts::get),
@@ -84,17 +85,13 @@ class ConnectDialogTest {
     @AfterEach
     void end(FxRobot robot) {
         robot.interact(() -> List.copyOf(Window.getWindows()).reversed().forEach(Window::hide));
-        executor.shutdownNow();
     }
 
     @Test
     void theStepThatFailsIsNamedInPlace(FxRobot robot) throws Exception {
-        int port;
-        try (ServerSocket socket = new ServerSocket(0)) {
-            port = socket.getLocalPort();
-        }
+        int port = kit.freeEndpoint().port();
         robot.interact(() -> dialog.showAndCheck("127.0.0.1:" + port));
-        await(() -> robot.lookup("#check-TCP").query().getStyleClass().contains("step-failed"));
+        expect(() -> robot.lookup("#check-TCP").query().getStyleClass().contains("step-failed"));
         assertThat(robot.lookup("#check-TCP").query().getAccessibleText()).contains("failed", "127.0.0.1:" + port);
         assertThat(robot.lookup("#check-VERSION").query().getStyleClass()).contains("step-waiting");
         assertThat(robot.lookup("#check-anyway").query().isVisible()).isFalse();
@@ -107,7 +104,12 @@ class ConnectDialogTest {
     @Test
     void aConnectionThroughSshHasAnSshStep(FxRobot robot) throws Exception {
         robot.interact(() -> dialog.showAndCheck(Connection.of(SshConnectionTest.form("bastion"))));
-        await(() -> robot.lookup("#check-SSH").query().getStyleClass().contains("step-failed"));
+        // ssh is a real process.
+        WaitForAsyncUtils.waitFor(
+                8,
+                TimeUnit.SECONDS,
+                () -> FxExtension.onFx(
+                        () -> robot.lookup("#check-SSH").query().getStyleClass().contains("step-failed")));
         assertThat(robot.lookup("#check-SSH").query().getAccessibleText()).contains("failed", "bastion");
     }
 
@@ -120,7 +122,7 @@ This key is not known by any other names.
 Are you sure you want to continue connecting (yes/no/[fingerprint])?""";
         Future<Optional<String>> reply =
                 executor.submit(() -> prompts.ask(new SshPrompt(new SshHost("bastion"), text)));
-        await(() -> robot.lookup("#ssh-host-key").tryQuery().isPresent());
+        expect(() -> robot.lookup("#ssh-host-key").tryQuery().isPresent());
         assertThat(robot.lookup("#ssh-host-key").queryAs(TextArea.class).getText())
                 .contains("SHA256:uNiV");
         robot.push(KeyCode.ENTER);
@@ -133,15 +135,15 @@ Are you sure you want to continue connecting (yes/no/[fingerprint])?""";
     void theDialogGrowsWithItsFields(FxRobot robot) throws Exception {
         robot.interact(() -> dialog.show(""));
         robot.clickOn("#connect-more");
-        await(() -> isWhole(robot, "#connect-mapping") && isWhole(robot, "#dialog-action"));
+        expect(() -> isWhole(robot, "#connect-mapping") && isWhole(robot, "#dialog-action"));
         robot.clickOn("#connect-more");
-        await(() -> isWhole(robot, "#dialog-action"));
+        expect(() -> isWhole(robot, "#dialog-action"));
     }
 
     @Test
     void itIsOpenedWithAllFieldsAndTheFocusInTheNextOne(FxRobot robot) throws Exception {
         robot.interact(() -> dialog.showAll("http://127.0.0.1:1"));
-        await(() -> isWhole(robot, "#connect-mapping") && isWhole(robot, "#dialog-action"));
+        expect(() -> isWhole(robot, "#connect-mapping") && isWhole(robot, "#dialog-action"));
         assertThat(robot.lookup("#connect-user").query().isFocused()).isTrue();
     }
 
@@ -158,7 +160,7 @@ Are you sure you want to continue connecting (yes/no/[fingerprint])?""";
     @Test
     void aWrongAddressIsSaidBesideTheField(FxRobot robot) throws Exception {
         robot.interact(() -> dialog.showAndCheck("ftp://h"));
-        await(() -> robot.lookup("#dialog-problem").query().isVisible());
+        expect(() -> robot.lookup("#dialog-problem").query().isVisible());
     }
 
     @Test
@@ -213,41 +215,26 @@ Are you sure you want to continue connecting (yes/no/[fingerprint])?""";
 
     @Test
     void aCheckCanBeGivenUp(FxRobot robot) throws Exception {
-        try (ServerSocket silent = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
-            robot.interact(() -> dialog.showAndCheck("127.0.0.1:" + silent.getLocalPort()));
-            await(() -> robot.lookup("#check-TCP").query().getStyleClass().contains("step-done"));
-            robot.interact(() -> robot.lookup("#check-cancel").queryButton().fire());
-            await(() -> !robot.lookup("#dialog-action").query().isDisabled());
-            assertThat(robot.lookup("#check-cancel").query().isVisible()).isFalse();
-        }
+        TestCluster silent = kit.cluster();
+        silent.member("m1").freeze();
+        robot.interact(() -> dialog.showAndCheck(silent.url()));
+        expect(() -> robot.lookup("#check-TCP").query().getStyleClass().contains("step-done"));
+        robot.interact(() -> robot.lookup("#check-cancel").queryButton().fire());
+        expect(() -> !robot.lookup("#dialog-action").query().isDisabled());
+        assertThat(robot.lookup("#check-cancel").query().isVisible()).isFalse();
     }
 
     @Test
     void aClusterThatNeedsAUserCanBeOpenedAllTheSame(FxRobot robot) throws Exception {
-        HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-        server.createContext("/", exchange -> {
-            byte[] body = "{\"etcdserver\":\"2.3.8\",\"etcdcluster\":\"2.3.0\"}".getBytes();
-            boolean isVersion = exchange.getRequestURI().getPath().equals("/version");
-            exchange.getResponseHeaders().add("Content-Type", "application/json");
-            exchange.sendResponseHeaders(isVersion ? 200 : 401, isVersion ? body.length : -1);
-            if (isVersion) {
-                exchange.getResponseBody().write(body);
-            }
-            exchange.close();
-        });
-        server.start();
-        Endpoint endpoint =
-                Endpoint.parse("http://127.0.0.1:" + server.getAddress().getPort());
-        try {
-            robot.interact(() -> dialog.showAndCheck(endpoint.toString()));
-            await(() -> robot.lookup("#check-AUTH").query().getStyleClass().contains("step-failed"));
-            await(() -> robot.lookup("#check-anyway").query().isVisible());
-            robot.interact(() -> robot.lookup("#check-anyway").queryButton().fire());
-            await(() -> !opened.isEmpty());
-            assertThat(opened.getFirst().endpoints()).containsExactly(endpoint);
-        } finally {
-            server.stop(0);
-        }
+        TestCluster cluster = kit.cluster(1, MemberFlags.DEFAULT.withoutV2());
+        cluster.enableAuth();
+        Endpoint endpoint = cluster.endpoints().getFirst();
+        robot.interact(() -> dialog.showAndCheck(endpoint.toString()));
+        expect(() -> robot.lookup("#check-AUTH").query().getStyleClass().contains("step-failed"));
+        expect(() -> robot.lookup("#check-anyway").query().isVisible());
+        robot.interact(() -> robot.lookup("#check-anyway").queryButton().fire());
+        expect(() -> !opened.isEmpty());
+        assertThat(opened.getFirst().endpoints()).containsExactly(endpoint);
     }
 
     /** Whether all of it is shown, and not beyond the edge of the window. */
@@ -260,8 +247,8 @@ Are you sure you want to continue connecting (yes/no/[fingerprint])?""";
                 && bounds.getMaxX() <= node.getScene().getWidth();
     }
 
-    private static void await(java.util.concurrent.Callable<Boolean> condition) throws Exception {
-        WaitForAsyncUtils.waitFor(8, TimeUnit.SECONDS, () -> WaitForAsyncUtils.waitForAsyncFx(5_000, condition));
-        WaitForAsyncUtils.waitForFxEvents();
+    private void expect(Callable<Boolean> condition) {
+        kit.clock().settle();
+        assertThat(FxExtension.onFx(condition)).isTrue();
     }
 }

@@ -4,18 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.fx.Background;
 import io.e3fx.app.fx.FxExtension;
-import io.e3fx.app.fx.FxMailbox;
 import io.e3fx.app.fx.Texts;
 import io.e3fx.app.shell.Settings;
 import io.e3fx.app.shell.Theme;
 import io.e3fx.launcher.client.Endpoint;
-import io.e3fx.launcher.client.Scheduler;
+import io.e3fx.testkit.TestKit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.TimeUnit;
 import javafx.geometry.Bounds;
 import javafx.scene.Node;
 import javafx.scene.Scene;
@@ -24,26 +22,28 @@ import javafx.scene.control.Labeled;
 import javafx.scene.input.KeyCode;
 import javafx.stage.Stage;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.testfx.api.FxRobot;
 import org.testfx.framework.junit5.Start;
-import org.testfx.util.WaitForAsyncUtils;
 
 @ExtendWith(FxExtension.class)
 class LocalCardTest {
 
-    private static final int DEADLINE_SECONDS = 10;
-
     private final FakeControl control = new FakeControl();
-    private final ExecutorService executor = Scheduler.SYSTEM.executor("test");
+
+    @AutoClose
+    private final TestKit kit = new TestKit();
+
+    private final ExecutorService executor = kit.clock().executor("test");
     private final List<List<Endpoint>> opened = new ArrayList<>();
     private LocalViewModel model;
     private LocalCard card;
 
     @Start
     void start(Stage stage) {
-        model = new LocalViewModel(control, new Background(executor, FxMailbox.onPulse()));
+        model = new LocalViewModel(control, new Background(executor, FxExtension.mailbox(kit.clock())));
         card = new LocalCard(model, opened::add, new LocalCard.Others(() -> {}, () -> {}), Texts.load());
         Scene scene = new Scene(card, 420, 360);
         new Theme(Settings.Appearance.LIGHT).dress(scene);
@@ -80,27 +80,27 @@ class LocalCardTest {
     void whetherMembersGoOnIsChosenWhileTheyRun(FxRobot robot) throws Exception {
         assertThat(keep(robot).isVisible()).isFalse();
         robot.clickOn("#start-local");
-        await(() -> keep(robot).isVisible());
+        expect(() -> keep(robot).isVisible());
         assertThat(keep(robot).isSelected()).isFalse();
 
         robot.clickOn("#keep-running");
-        await(() -> keep(robot).isSelected());
+        expect(() -> keep(robot).isSelected());
         assertThat(control.staying).isEqualTo(ClusterControl.Staying.KEPT_RUNNING);
 
         robot.clickOn("#keep-running");
-        await(() -> !keep(robot).isSelected());
+        expect(() -> !keep(robot).isSelected());
         assertThat(control.staying).isEqualTo(ClusterControl.Staying.ENDS_WITH_APP);
     }
 
     @Test
     void itIsChosenByKey(FxRobot robot) throws Exception {
         robot.clickOn("#start-local");
-        await(() -> keep(robot).isVisible());
+        expect(() -> keep(robot).isVisible());
 
         robot.interact(() -> keep(robot).requestFocus());
         robot.push(KeyCode.SPACE);
 
-        await(() -> keep(robot).isSelected());
+        expect(() -> keep(robot).isSelected());
         assertThat(model.keptRunningProperty().get()).isTrue();
     }
 
@@ -110,7 +110,7 @@ class LocalCardTest {
 
         robot.interact(() -> model.adopt(opened::add));
 
-        await(() -> keep(robot).isVisible());
+        expect(() -> keep(robot).isVisible());
         assertThat(keep(robot).isSelected()).isTrue();
         assertThat(shows(robot, "left running")).isTrue();
         assertThat(opened).containsExactly(FakeControl.ENDPOINTS);
@@ -121,7 +121,7 @@ class LocalCardTest {
         robot.interact(() -> model.adopt(opened::add));
 
         robot.clickOn("#start-local");
-        await(() -> keep(robot).isVisible());
+        expect(() -> keep(robot).isVisible());
         assertThat(shows(robot, "left running")).isFalse();
         assertThat(opened).hasSize(1);
     }
@@ -130,11 +130,11 @@ class LocalCardTest {
     void stoppingStopsAlsoMembersThatWereToGoOn(FxRobot robot) throws Exception {
         control.isLeftRunning = true;
         robot.clickOn("#start-local");
-        await(() -> keep(robot).isSelected());
+        expect(() -> keep(robot).isSelected());
 
         robot.clickOn("#stop-local");
 
-        await(() -> model.phaseProperty().get() == LocalViewModel.Phase.STOPPED);
+        expect(() -> model.phaseProperty().get() == LocalViewModel.Phase.STOPPED);
         assertThat(control.standsStill()).isTrue();
         assertThat(keep(robot).isSelected()).isFalse();
     }
@@ -142,12 +142,12 @@ class LocalCardTest {
     @Test
     void whatCouldNotBeChosenIsSaidAndNotTicked(FxRobot robot) throws Exception {
         robot.clickOn("#start-local");
-        await(() -> keep(robot).isVisible());
+        expect(() -> keep(robot).isVisible());
         control.problem = Optional.of("cannot mark the cluster to stay: the disk is full");
 
         robot.clickOn("#keep-running");
 
-        await(() -> shows(robot, "the disk is full"));
+        expect(() -> shows(robot, "the disk is full"));
         assertThat(keep(robot).isSelected()).isFalse();
     }
 
@@ -163,10 +163,8 @@ class LocalCardTest {
                 .isPresent();
     }
 
-    private static void await(Callable<Boolean> condition) throws Exception {
-        WaitForAsyncUtils.waitFor(
-                DEADLINE_SECONDS,
-                TimeUnit.SECONDS,
-                () -> WaitForAsyncUtils.waitForAsyncFx(DEADLINE_SECONDS * 1000L, condition));
+    private void expect(Callable<Boolean> condition) {
+        kit.clock().settle();
+        assertThat(FxExtension.onFx(condition)).isTrue();
     }
 }

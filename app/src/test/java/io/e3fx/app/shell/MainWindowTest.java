@@ -6,7 +6,6 @@ import io.e3fx.app.LayoutCheck;
 import io.e3fx.app.editor.Drafts;
 import io.e3fx.app.fx.Background;
 import io.e3fx.app.fx.FxExtension;
-import io.e3fx.app.fx.FxMailbox;
 import io.e3fx.app.fx.Texts;
 import io.e3fx.app.local.ClusterTexts;
 import io.e3fx.app.local.FakeControl;
@@ -15,16 +14,15 @@ import io.e3fx.app.local.LocalViewModel;
 import io.e3fx.app.page.PageContext;
 import io.e3fx.app.session.ProblemTexts;
 import io.e3fx.app.value.ValueChoices;
-import io.e3fx.launcher.client.Environment;
-import io.e3fx.launcher.client.Scheduler;
 import io.e3fx.launcher.cluster.ClusterHome;
+import io.e3fx.testkit.TestKit;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.logging.Handler;
 import java.util.logging.Level;
 import java.util.logging.LogRecord;
@@ -40,12 +38,12 @@ import javafx.scene.input.KeyCode;
 import javafx.stage.Stage;
 import javafx.stage.Window;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.testfx.api.FxRobot;
 import org.testfx.framework.junit5.Start;
-import org.testfx.util.WaitForAsyncUtils;
 
 /** The window as it is on a small screen. */
 @ExtendWith(FxExtension.class)
@@ -59,7 +57,10 @@ class MainWindowTest {
     @TempDir
     Path folder;
 
-    private final ExecutorService executor = Scheduler.SYSTEM.executor("test");
+    @AutoClose
+    private final TestKit kit = new TestKit();
+
+    private final ExecutorService executor = kit.clock().executor("test");
     private final FakeControl control = new FakeControl();
     private final Warnings warnings = new Warnings();
     private LocalClusters clusters;
@@ -74,12 +75,12 @@ class MainWindowTest {
         Stage stage = new Stage();
         Logger.getLogger("").addHandler(warnings);
         Texts texts = Texts.load();
-        Background background = new Background(executor, FxMailbox.onPulse());
+        Background background = new Background(executor, FxExtension.mailbox(kit.clock()));
         PageContext context = new PageContext(
                 background,
                 texts,
                 new ProblemTexts(texts::get),
-                Environment.SYSTEM,
+                kit.environment(),
                 new Drafts(folder, background),
                 new ValueChoices());
         theme = new Theme(Settings.Appearance.LIGHT);
@@ -102,7 +103,6 @@ class MainWindowTest {
             theme.close();
         });
         control.close();
-        executor.shutdownNow();
     }
 
     @Test
@@ -110,7 +110,7 @@ class MainWindowTest {
         control.failure = Optional.of(LONG_FAILURE);
         robot.interact(() -> robot.lookup("#start-local").query().requestFocus());
         robot.push(KeyCode.SPACE);
-        await(() -> local.failureProperty().get().isPresent());
+        expect(() -> local.failureProperty().get().isPresent());
         robot.interact(() -> {
             assertThat(robot.lookup("#start-local").query().isFocused()).isTrue();
             assertThat(LayoutCheck.problemsOfAllWindows()).isEmpty();
@@ -122,11 +122,11 @@ class MainWindowTest {
     @Test
     void theFirstPageShowsLinesAndPortsOfTheClusterThatIsThere(FxRobot robot) throws Exception {
         String address = FakeControl.ENDPOINTS.getFirst().toString();
-        await(() -> robot.lookup((Label label) -> label.getText().contains(address + "/v2/keys/hello"))
+        expect(() -> robot.lookup((Label label) -> label.getText().contains(address + "/v2/keys/hello"))
                         .queryAll()
                         .size()
                 == 2);
-        await(() -> robot.lookup((Label label) -> label.getText().startsWith("Client ports 1,"))
+        expect(() -> robot.lookup((Label label) -> label.getText().startsWith("Client ports 1,"))
                         .queryAll()
                         .size()
                 == 1);
@@ -136,16 +136,16 @@ class MainWindowTest {
     void afterAStartByKeyTheFocusIsInTheTree(FxRobot robot) throws Exception {
         robot.interact(() -> robot.lookup("#start-local").query().requestFocus());
         robot.push(KeyCode.SPACE);
-        await(() -> window.workspace().isPresent());
-        await(() -> robot.lookup("#key-tree").query().isFocused());
+        expect(() -> window.workspace().isPresent());
+        expect(() -> robot.lookup("#key-tree").query().isFocused());
     }
 
     @Test
     void theTreesMenuFitsOnASmallScreenAndShowsItsKeys(FxRobot robot) throws Exception {
         robot.interact(() -> robot.lookup("#start-local").queryButton().fire());
-        await(() -> window.workspace().isPresent());
+        expect(() -> window.workspace().isPresent());
         robot.rightClickOn("#key-tree");
-        await(() -> Window.getWindows().size() > 1);
+        expect(() -> Window.getWindows().size() > 1);
         robot.interact(() -> {
             Window menu = Window.getWindows().getLast();
             assertThat(menu.getHeight()).isLessThan(500);
@@ -158,12 +158,12 @@ class MainWindowTest {
     void aTypedCommandRunsAndTheFocusIsBackWhereItWas(FxRobot robot) throws Exception {
         robot.interact(() -> robot.lookup("#address").query().requestFocus());
         robot.push(KeyCode.SHORTCUT, KeyCode.SHIFT, KeyCode.P);
-        await(() -> robot.lookup("#palette-query").query().isFocused());
+        expect(() -> robot.lookup("#palette-query").query().isFocused());
         robot.write("dark");
-        await(() -> palette(robot).size() == 1);
+        expect(() -> palette(robot).size() == 1);
         robot.interact(() -> assertThat(LayoutCheck.problemsOfAllWindows()).isEmpty());
         robot.push(KeyCode.ENTER);
-        await(() -> theme.appearanceProperty().get() == Settings.Appearance.DARK);
+        expect(() -> theme.appearanceProperty().get() == Settings.Appearance.DARK);
         assertThat(robot.lookup("#address").query().isFocused()).isTrue();
         assertThat(robot.lookup(".palette").query().isVisible()).isFalse();
     }
@@ -171,13 +171,13 @@ class MainWindowTest {
     @Test
     void whatNeedsAClusterIsNoCommandWithoutOneButItsShortcutIsListed(FxRobot robot) throws Exception {
         robot.push(KeyCode.SHORTCUT, KeyCode.SHIFT, KeyCode.P);
-        await(() -> !palette(robot).isEmpty());
+        expect(() -> !palette(robot).isEmpty());
         assertThat(palette(robot)).noneMatch(line -> line.title().equals("Save"));
         robot.push(KeyCode.F1);
-        await(() -> palette(robot).stream().anyMatch(line -> line.title().equals("Save")));
+        expect(() -> palette(robot).stream().anyMatch(line -> line.title().equals("Save")));
         assertThat(palette(robot)).allMatch(line -> !line.keys().isEmpty());
         robot.push(KeyCode.ESCAPE);
-        await(() -> !robot.lookup(".palette").query().isVisible());
+        expect(() -> !robot.lookup(".palette").query().isVisible());
     }
 
     @Test
@@ -185,16 +185,16 @@ class MainWindowTest {
         double before = bounds(robot, "#start-local").getHeight();
         robot.push(KeyCode.SHORTCUT, KeyCode.EQUALS);
         robot.push(KeyCode.SHORTCUT, KeyCode.ADD);
-        await(() -> bounds(robot, "#start-local").getHeight() > before * 1.15);
-        await(() -> saved().zoomPercent() == 125);
+        expect(() -> bounds(robot, "#start-local").getHeight() > before * 1.15);
+        expect(() -> saved().zoomPercent() == 125);
         robot.push(KeyCode.SHORTCUT, KeyCode.DIGIT0);
-        await(() -> bounds(robot, "#start-local").getHeight() == before);
+        expect(() -> bounds(robot, "#start-local").getHeight() == before);
     }
 
     @Test
     void thePreferencesAreKept(FxRobot robot) throws Exception {
         robot.push(KeyCode.SHORTCUT, KeyCode.COMMA);
-        await(() -> robot.lookup("#preferences-language").tryQuery().isPresent());
+        expect(() -> robot.lookup("#preferences-language").tryQuery().isPresent());
         robot.interact(() -> {
             assertThat(LayoutCheck.problemsOfAllWindows()).isEmpty();
             // GTK sometimes collapses a dialog that is not resizable.
@@ -206,7 +206,7 @@ class MainWindowTest {
             robot.lookup("#preferences-keep-running").queryAs(CheckBox.class).fire();
         });
         robot.interact(() -> assertThat(LayoutCheck.problemsOfAllWindows()).isEmpty());
-        await(() -> saved().equals(
+        expect(() -> saved().equals(
                         new Settings.Preferences(Settings.Appearance.DARK, 150, Settings.Language.CHINESE, ':', true)));
     }
 
@@ -217,11 +217,11 @@ class MainWindowTest {
             memory.rememberSeparator(':');
             robot.lookup("#start-local").queryButton().fire();
         });
-        await(() -> local.keptRunningProperty().get() && window.workspace().isPresent());
+        expect(() -> local.keptRunningProperty().get() && window.workspace().isPresent());
         assertThat(window.workspace().orElseThrow().cluster().session().access().separator())
                 .isEqualTo(':');
         robot.interact(() -> memory.keepsClustersRunningProperty().set(false));
-        await(() -> !local.keptRunningProperty().get());
+        expect(() -> !local.keptRunningProperty().get());
     }
 
     @Test
@@ -251,9 +251,9 @@ class MainWindowTest {
         return FxExtension.onFx(() -> node.localToScene(node.getLayoutBounds()));
     }
 
-    private static void await(Callable<Boolean> condition) throws Exception {
-        WaitForAsyncUtils.waitFor(20, TimeUnit.SECONDS, () -> WaitForAsyncUtils.waitForAsyncFx(10_000, condition));
-        WaitForAsyncUtils.waitForFxEvents();
+    private void expect(Callable<Boolean> condition) {
+        kit.clock().advance(Duration.ofMillis(500));
+        assertThat(FxExtension.onFx(condition)).isTrue();
     }
 
     /** What JavaFX would print on the terminal. */

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.within;
 import io.e3fx.app.editor.Drafts;
 import io.e3fx.app.fx.Background;
 import io.e3fx.app.fx.FxExtension;
-import io.e3fx.app.fx.FxMailbox;
 import io.e3fx.app.fx.Texts;
 import io.e3fx.app.members.MemberActions;
 import io.e3fx.app.page.AppCommand;
@@ -24,8 +23,7 @@ import io.e3fx.app.timeline.TimelineViewModel;
 import io.e3fx.app.value.ValueChoices;
 import io.e3fx.launcher.client.ApiVersion;
 import io.e3fx.launcher.client.Endpoint;
-import io.e3fx.launcher.client.Environment;
-import io.e3fx.launcher.client.Scheduler;
+import io.e3fx.testkit.TestKit;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
@@ -34,7 +32,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import javafx.beans.property.SimpleObjectProperty;
 import javafx.scene.Scene;
@@ -44,12 +41,12 @@ import javafx.scene.layout.Region;
 import javafx.stage.Stage;
 import javafx.stage.Window;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.testfx.api.FxRobot;
 import org.testfx.framework.junit5.Start;
-import org.testfx.util.WaitForAsyncUtils;
 
 @ExtendWith(FxExtension.class)
 class WorkspaceTest {
@@ -60,7 +57,10 @@ class WorkspaceTest {
     @TempDir
     Path folder;
 
-    private final ExecutorService executor = Scheduler.SYSTEM.executor("test");
+    @AutoClose
+    private final TestKit kit = new TestKit();
+
+    private final ExecutorService executor = kit.clock().executor("test");
     private Workspace workspace;
     private Theme theme;
 
@@ -70,16 +70,16 @@ class WorkspaceTest {
         Stage stage = new Stage();
         theme = new Theme(Settings.Appearance.LIGHT);
         Texts texts = Texts.load();
-        Background background = new Background(executor, FxMailbox.onPulse());
+        Background background = new Background(executor, FxExtension.mailbox(kit.clock()));
         PageContext context = new PageContext(
                 background,
                 texts,
                 new ProblemTexts(texts::get),
-                Environment.SYSTEM,
+                kit.environment(),
                 new Drafts(folder, background),
                 new ValueChoices());
-        KeyspaceSession.Opener opener =
-                (feed, members, requests) -> new Session(ClusterAccess.of(NOBODY), feed, members, requests);
+        KeyspaceSession.Opener opener = (feed, members, requests) ->
+                new Session(ClusterAccess.of(NOBODY).in(kit.environment()), feed, members, requests);
         ClusterViewModel cluster = new ClusterViewModel(
                 opener, MemberActions.none(), new TimelineViewModel(false, context.clock()), context);
         KeyCounts both = new KeyCounts(Map.of(ApiVersion.V2, Optional.empty(), ApiVersion.V3, Optional.empty()));
@@ -102,7 +102,6 @@ class WorkspaceTest {
             workspace.close();
             theme.close();
         });
-        executor.shutdownNow();
     }
 
     @Test
@@ -125,7 +124,7 @@ class WorkspaceTest {
     @Test
     void theKeyOfTheToolsLeadsIntoTheLastPaneAndOutAgain(FxRobot robot) throws Exception {
         // Nobody answers; the banner that says so takes its room before the rest is measured.
-        await(() -> workspace.lookup(".banner").isVisible());
+        expect(() -> workspace.lookup(".banner").isVisible());
         Drawer tools = panes().drawer();
         ToggleButton inside = new ToggleButton("inside");
         double divider = tools.divider();
@@ -133,7 +132,7 @@ class WorkspaceTest {
             panes().add("test", "Test", io.e3fx.icons.Icon.INFO, inside);
             panes().open("test");
         });
-        await(() -> Math.abs(tools.divider() - divider) < 0.02);
+        expect(() -> Math.abs(tools.divider() - divider) < 0.02);
         robot.interact(() -> {
             tools.close();
             workspace.run(AppCommand.FOCUS_TOOLS);
@@ -151,10 +150,10 @@ class WorkspaceTest {
             workspace.getScene().getWindow().setHeight(560);
             ((ToggleButton) workspace.lookup("#tool-requests")).fire();
         });
-        await(() -> workspace.lookup(".banner").isVisible());
+        expect(() -> workspace.lookup(".banner").isVisible());
         Drawer tools = panes().drawer();
-        await(() -> ((Region) workspace.lookup("#key-tree")).getHeight() > 140);
-        await(() -> tools.getCenter().getBoundsInParent().getMaxY()
+        expect(() -> ((Region) workspace.lookup("#key-tree")).getHeight() > 140);
+        expect(() -> tools.getCenter().getBoundsInParent().getMaxY()
                 <= tools.getBottom().getBoundsInParent().getMinY());
     }
 
@@ -162,9 +161,9 @@ class WorkspaceTest {
         return (ToolPanes) workspace.getCenter();
     }
 
-    private static void await(Callable<Boolean> condition) throws Exception {
-        WaitForAsyncUtils.waitFor(10, TimeUnit.SECONDS, () -> WaitForAsyncUtils.waitForAsyncFx(5_000, condition));
-        WaitForAsyncUtils.waitForFxEvents();
+    private void expect(Callable<Boolean> condition) {
+        kit.clock().settle();
+        assertThat(FxExtension.onFx(condition)).isTrue();
     }
 
     private record NoDesk(Window window) implements PagesHost {

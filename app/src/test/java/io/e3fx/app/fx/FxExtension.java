@@ -21,6 +21,7 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 import org.testfx.api.FxRobot;
 import org.testfx.api.FxToolkit;
 import org.testfx.framework.junit5.ApplicationExtension;
+import org.testfx.robot.BaseRobot;
 import org.testfx.robot.Motion;
 import org.testfx.service.query.NodeQuery;
 import org.testfx.service.query.PointQuery;
@@ -184,15 +185,16 @@ public final class FxExtension extends ApplicationExtension {
     /** Comes from the side, so that two clicks on one point never count as a double click, however fast the test runs. */
     private FxRobot click(PointQuery place, int count, MouseButton... buttons) {
         MouseButton[] pressed = buttons.length == 0 ? new MouseButton[] {MouseButton.PRIMARY} : buttons;
+        BaseRobot mouse = robotContext().getBaseRobot();
         interact(() -> {
-            new Robot().mouseMove(place.query().subtract(CLICK_DISTANCE, 0));
-            new Robot().mouseMove(place.query());
+            mouse.moveMouse(place.query().subtract(CLICK_DISTANCE, 0));
+            mouse.moveMouse(place.query());
         });
         return interact(() -> {
-            Robot mouse = new Robot();
-            mouse.mouseMove(place.query());
+            mouse.moveMouse(place.query());
             for (int click = 0; click < count; click++) {
-                mouse.mouseClick(pressed);
+                List.of(pressed).forEach(mouse::pressMouse);
+                List.of(pressed).forEach(mouse::releaseMouse);
             }
         });
     }

@@ -1,0 +1,122 @@
+package io.e3fx.app.awkward;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.e3fx.app.changes.Job;
+import io.e3fx.app.changes.JournalDriver;
+import io.e3fx.app.operations.DeletionRun;
+import io.e3fx.app.operations.TransferRun;
+import io.e3fx.app.operations.TtlRun;
+import io.e3fx.testkit.AwkwardCluster;
+import java.lang.classfile.ClassFile;
+import java.lang.classfile.constantpool.ClassEntry;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.ThrowingConsumer;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * Runs every feature that reads many keys, writes or does maintenance against every {@link AwkwardCluster}. A new feature needs
+ * one row here. Rows never name a fixture: they derive what to expect from the cluster's committed state.
+ */
+class AwkwardClustersTest {
+
+    private static final List<Feature> FEATURES = List.of(
+            read("tree listing", ReadFeatures::tree),
+            read("search", ReadFeatures::search),
+            read("keys expiring soon", ReadFeatures::expiringSoon),
+            read("export", ReadFeatures::export),
+            read("count", ReadFeatures::count),
+            read("storage scan", ReadFeatures::storageScan),
+            read("history", ReadFeatures::history),
+            read("deleted keys", ReadFeatures::deletedKeys),
+            read("compare members", ReadFeatures::compareMembers),
+            read("leases", ReadFeatures::leases),
+            write("save", WriteFeatures::save),
+            write("create", WriteFeatures::create),
+            write("delete a directory", writes -> writes.delete("/app"), DeletionRun.class),
+            write("delete a subdirectory", writes -> writes.delete("/app/dir"), DeletionRun.class),
+            write("move", WriteFeatures::move, TransferRun.class),
+            write("copy", WriteFeatures::copy, TransferRun.class),
+            write("import", WriteFeatures::importFile),
+            write("restore", WriteFeatures::restore),
+            write("compare and apply", WriteFeatures::compareAndApply),
+            write("set TTL", WriteFeatures::setTtl, TtlRun.class),
+            write("undo a delete", WriteFeatures::undoDelete, JournalDriver.UNDO_JOB),
+            write("undo a move", WriteFeatures::undoMove, JournalDriver.UNDO_JOB),
+            write("revoke lease", WriteFeatures::revokeLease),
+            maintenance("snapshot", MaintenanceFeatures::snapshot),
+            maintenance("compact", MaintenanceFeatures::compact),
+            maintenance("defragment", MaintenanceFeatures::defragment),
+            maintenance("reclaim space", MaintenanceFeatures::reclaimSpace),
+            maintenance("move leader", MaintenanceFeatures::moveLeader),
+            maintenance("disarm alarm", MaintenanceFeatures::disarmAlarm));
+
+    record Feature(String name, ThrowingConsumer<Cell> check, List<Class<?>> jobs) {
+        @Override
+        public String toString() {
+            return name;
+        }
+    }
+
+    static Stream<Arguments> cells() {
+        return FEATURES.stream()
+                .flatMap(feature -> Stream.of(AwkwardCluster.values()).map(cluster -> Arguments.of(feature, cluster)));
+    }
+
+    @ParameterizedTest(name = "{0} on {1}")
+    @MethodSource("cells")
+    void featureIsCorrectOrReportsFailure(Feature feature, AwkwardCluster cluster, @TempDir Path folder) {
+        try (Cell cell = new Cell(cluster, folder)) {
+            feature.check().accept(cell);
+        } catch (Throwable failure) {
+            // Surefire identifies a cell only by its index.
+            throw new AssertionError(feature + " on " + cluster, failure);
+        }
+    }
+
+    /** Finds classes, not lambdas. */
+    @Test
+    void everyJobHasARow() throws Exception {
+        Path classes = Path.of(
+                Job.class.getProtectionDomain().getCodeSource().getLocation().toURI());
+        List<String> jobs = new ArrayList<>();
+        try (Stream<Path> files = Files.walk(classes)) {
+            for (Path file :
+                    files.filter(each -> each.toString().endsWith(".class")).toList()) {
+                var type = ClassFile.of().parse(file);
+                if (type.interfaces().stream().anyMatch(each -> className(each).equals(Job.class.getName()))) {
+                    jobs.add(className(type.thisClass()));
+                }
+            }
+        }
+        assertThat(jobs)
+                .hasSameElementsAs(FEATURES.stream()
+                        .flatMap(feature -> feature.jobs().stream())
+                        .map(Class::getName)
+                        .toList());
+    }
+
+    private static String className(ClassEntry entry) {
+        return entry.asInternalName().replace('/', '.');
+    }
+
+    private static Feature read(String name, ThrowingConsumer<Cell> check) {
+        return new Feature(name, check, List.of());
+    }
+
+    private static Feature write(String name, ThrowingConsumer<WriteFeatures> check, Class<?>... jobs) {
+        return new Feature(name, cell -> check.accept(new WriteFeatures(cell)), List.of(jobs));
+    }
+
+    private static Feature maintenance(String name, ThrowingConsumer<MaintenanceFeatures> check) {
+        return new Feature(name, cell -> check.accept(new MaintenanceFeatures(cell)), List.of());
+    }
+}

@@ -1,0 +1,198 @@
+package io.e3fx.app.awkward;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.e3fx.app.awkward.FlatKeys.Entry;
+import io.e3fx.app.session.AddressMap;
+import io.e3fx.app.session.ClusterAccess;
+import io.e3fx.app.session.ClusterView;
+import io.e3fx.app.session.Session;
+import io.e3fx.launcher.client.ApiVersion;
+import io.e3fx.launcher.client.Key;
+import io.e3fx.node.v3.V3Store;
+import io.e3fx.testkit.AwkwardCluster;
+import io.e3fx.testkit.AwkwardCluster.Fixture;
+import io.e3fx.testkit.SentRequest;
+import io.e3fx.testkit.TestCluster;
+import io.e3fx.testkit.TestKit;
+import io.e3fx.testkit.TestMember;
+import io.e3fx.testkit.VirtualScheduler;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** One cell of the table: a started session on a fresh fixture, and the checks that apply to every feature. */
+final class Cell implements AutoCloseable {
+
+    private static final Set<String> MAINTENANCE = Set.of("Compact", "Defragment", "MoveLeader", "Snapshot");
+
+    interface Step {
+        void run() throws Exception;
+    }
+
+    /**
+     * The keys and leases before a feature, which its row edits into those after it.
+     *
+     * @param overwritten keys that may get a new revision with the same value and lease
+     */
+    record Expected(Map<String, Entry> keys, Set<Long> leases, Set<String> overwritten) {}
+
+    private final TestKit kit = new TestKit();
+    private final AtomicReference<ClusterView> view = new AtomicReference<>(ClusterView.NOTHING);
+    private final List<SentRequest> maintenance = new CopyOnWriteArrayList<>();
+    private final Fixture fixture;
+    private final Optional<V3Store> twinAtStart;
+    private final Session session;
+    private final Path folder;
+
+    Cell(AwkwardCluster kind, Path folder) {
+        this.folder = folder;
+        fixture = kind.start(kit);
+        twinAtStart = twinStore();
+        Stream.concat(Stream.of(cluster()), fixture.twin().stream())
+                .forEach(each ->
+                        each.traffic().beforeEach(request -> MAINTENANCE.contains(request.method()), maintenance::add));
+        ClusterAccess access =
+                new ClusterAccess(fixture.endpoints(), fixture.restrictedUser(), Optional.empty(), AddressMap.NONE);
+        session = new Session(access.with(ApiVersion.V3).in(kit.environment()), _ -> {}, view::set, _ -> {});
+        session.start();
+        clock().settle();
+    }
+
+    Fixture fixture() {
+        return fixture;
+    }
+
+    TestCluster cluster() {
+        return fixture.cluster();
+    }
+
+    Session session() {
+        return session;
+    }
+
+    ClusterView view() {
+        return view.get();
+    }
+
+    VirtualScheduler clock() {
+        return kit.clock();
+    }
+
+    Path file(String name) {
+        return folder.resolve(name);
+    }
+
+    V3Store store() {
+        return cluster().state().v3();
+    }
+
+    /** The committed keys at or below a path. */
+    Map<String, Entry> keys(String path) {
+        return FlatKeys.filter(FlatKeys.of(cluster().entries()), FlatKeys.atOrBelow(path));
+    }
+
+    Map<String, Entry> readable(String path) {
+        return FlatKeys.filter(keys(path), this::isPermitted);
+    }
+
+    boolean isPermitted(String name) {
+        return fixture.isPermitted(FlatKeys.key(name).bytes());
+    }
+
+    boolean hasUnreadable(String path) {
+        return !readable(path).equals(keys(path));
+    }
+
+    /** The key as the tree selects it, without the keys below it. */
+    Key single(String name) {
+        return keys(name).size() > 1 ? FlatKeys.key(name).own() : FlatKeys.key(name);
+    }
+
+    /** The members that have received this maintenance request. */
+    List<TestMember> recipients(String method) {
+        return maintenance.stream()
+                .filter(SentRequest.named(method))
+                .map(SentRequest::member)
+                .toList();
+    }
+
+    /** Runs a feature that changes no key or lease, and needs only a quorum. */
+    void read(Step feature) {
+        check(fixture.keepsQuorum(), feature, _ -> {});
+    }
+
+    /** The feature must make exactly this change, or, unless it must succeed, make none and report a failure. */
+    void check(boolean mustSucceed, Step feature, Consumer<Expected> change) {
+        fixture.injectLateFaults();
+        V3Store before = store();
+        Optional<TestMember> leader = cluster().leader();
+        Map<String, Entry> keysBefore = keys("/");
+        Expected expected =
+                new Expected(keys("/"), new HashSet<>(before.leases().byId().keySet()), new HashSet<>());
+        change.accept(expected);
+        try {
+            run(feature);
+            checkKeysAndLeases(before, expected);
+            assertThat(cluster().entries().stream()
+                            .filter(entry -> entry.modRevision() > before.revision())
+                            .map(FlatKeys::name))
+                    .as("keys that were written although they do not change")
+                    .noneMatch(name -> !expected.overwritten().contains(name)
+                            && expected.keys().get(name).equals(keysBefore.get(name)));
+        } catch (ReportedFailure failure) {
+            if (mustSucceed) {
+                throw new AssertionError("failed although the cluster permits it", failure);
+            }
+            assertThat(store()).as("the store after %s", failure).isEqualTo(before);
+            assertThat(cluster().leader()).isEqualTo(leader);
+        }
+        assertThat(twinStore()).as("the twin").isEqualTo(twinAtStart);
+        if (fixture.keepsQuorum()) {
+            assertThat(maintenance)
+                    .extracting(SentRequest::member)
+                    .as("members that received maintenance requests")
+                    .isSubsetOf(fixture.usableVoters());
+        }
+    }
+
+    void run(Step step) {
+        var _ = clock().call(() -> {
+            step.run();
+            return true;
+        });
+        clock().settle();
+    }
+
+    private void checkKeysAndLeases(V3Store before, Expected expected) {
+        Map<String, Entry> actual = keys("/");
+        Set<Long> granted = actual.values().stream()
+                .map(Entry::lease)
+                .filter(lease -> lease != 0 && !before.leases().byId().containsKey(lease))
+                .collect(Collectors.toSet());
+        actual.replaceAll(
+                (_, entry) -> granted.contains(entry.lease()) ? new Entry(entry.value(), FlatKeys.NEW_LEASE) : entry);
+        assertThat(actual).as("the committed keys").containsExactlyInAnyOrderEntriesOf(expected.keys());
+        assertThat(store().leases().byId().keySet().stream().filter(lease -> !granted.contains(lease)))
+                .as("the leases, except new ones that have keys")
+                .containsExactlyInAnyOrderElementsOf(expected.leases());
+    }
+
+    private Optional<V3Store> twinStore() {
+        return fixture.twin().map(twin -> twin.state().v3());
+    }
+
+    @Override
+    public void close() {
+        session.close();
+        kit.close();
+    }
+}

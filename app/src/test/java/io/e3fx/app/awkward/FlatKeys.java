@@ -1,0 +1,62 @@
+package io.e3fx.app.awkward;
+
+import io.e3fx.launcher.client.Bytes;
+import io.e3fx.launcher.client.Key;
+import io.e3fx.launcher.client.KeyNode;
+import io.e3fx.node.v3.KeyValue;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+
+/** The oracle's view of keys, without directories. Names and values are Latin-1 strings, which have one character per byte. */
+final class FlatKeys {
+
+    /** Stands for any lease that the feature has granted. */
+    static final long NEW_LEASE = -1;
+
+    record Entry(String value, long lease) {}
+
+    private FlatKeys() {}
+
+    static Map<String, Entry> of(List<KeyValue> entries) {
+        Map<String, Entry> keys = new TreeMap<>();
+        entries.forEach(entry -> keys.put(name(entry), entry(entry)));
+        return keys;
+    }
+
+    static Map<String, Entry> filter(Map<String, Entry> keys, Predicate<String> isWanted) {
+        Map<String, Entry> wanted = new TreeMap<>(keys);
+        wanted.keySet().removeIf(isWanted.negate());
+        return wanted;
+    }
+
+    static Predicate<String> atOrBelow(String path) {
+        return name -> path.equals("/") || name.equals(path) || name.startsWith(path + "/");
+    }
+
+    static String name(KeyValue entry) {
+        return text(entry.key().unsafeArray());
+    }
+
+    static String name(Key key) {
+        return text(key.bytes().toArray());
+    }
+
+    static Entry entry(KeyValue stored) {
+        return new Entry(text(stored.value().unsafeArray()), stored.lease());
+    }
+
+    static Entry entry(KeyNode node) {
+        return new Entry(text(node.value().orElseThrow().toArray()), node.lease());
+    }
+
+    static String text(byte[] bytes) {
+        return new String(bytes, StandardCharsets.ISO_8859_1);
+    }
+
+    static Key key(String name) {
+        return Key.of(Bytes.of(name.getBytes(StandardCharsets.ISO_8859_1)), Key.SLASH);
+    }
+}

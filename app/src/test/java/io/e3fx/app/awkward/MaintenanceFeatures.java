@@ -1,0 +1,148 @@
+package io.e3fx.app.awkward;
+
+import static io.e3fx.app.awkward.ReportedFailure.require;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.e3fx.app.session.ClusterMaintenance;
+import io.e3fx.app.session.ClusterMaintenance.Result;
+import io.e3fx.app.session.MaintenanceMembers;
+import io.e3fx.app.session.MemberView;
+import io.e3fx.app.session.ReadResult;
+import io.e3fx.app.session.SnapshotSession;
+import io.e3fx.launcher.client.Key;
+import io.e3fx.node.v3.Alarm;
+import io.e3fx.testkit.TestCluster;
+import io.e3fx.testkit.TestMember;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** The rows that do maintenance. {@link Cell} checks that they change no key, and use no learner, stale member or twin. */
+final class MaintenanceFeatures {
+
+    private static final ClusterMaintenance.Monitor UNWATCHED = new ClusterMaintenance.Monitor() {
+        @Override
+        public boolean isEnded() {
+            return false;
+        }
+
+        @Override
+        public void at(String member, double share) {}
+    };
+
+    private final Cell cell;
+    private final TestCluster cluster;
+    private final ClusterMaintenance maintenance;
+    private final List<TestMember> usable;
+
+    MaintenanceFeatures(Cell cell) {
+        this.cell = cell;
+        cluster = cell.cluster();
+        maintenance = cell.session().maintenance().orElseThrow();
+        usable = cell.fixture().usableVoters();
+    }
+
+    /** Without a quorum, it saves the newest member's data and reports that it is unconfirmed. */
+    void snapshot() {
+        Path file = cell.file("snapshot.db");
+        check(true, () -> {
+            Result result = maintenance.snapshot(cell.view(), file, UNWATCHED);
+            assertThat(Files.exists(file)).isEqualTo(result instanceof Result.Saved);
+            Result.Saved saved = require(Result.Saved.class, result);
+            assertThat(saved.revision()).isEqualTo(cluster.revision());
+            assertThat(saved.isCurrent()).isEqualTo(cell.fixture().keepsQuorum());
+            assertThat(cell.recipients("Snapshot")).containsExactly(cluster.member(saved.member()));
+            try (SnapshotSession backup = SnapshotSession.open(file, Key.SLASH, cell.clock(), _ -> {})) {
+                Map<String, FlatKeys.Entry> keys = ReadFeatures.expand(backup.keys(), Key.ROOT).stream()
+                        .map(listed -> ((ReadResult.Found) backup.keys().read(listed.key())).node())
+                        .collect(Collectors.toMap(node -> FlatKeys.name(node.key()), FlatKeys::entry));
+                assertThat(keys).isEqualTo(cell.keys("/"));
+            }
+        });
+    }
+
+    void compact() {
+        check(!usable.isEmpty(), () -> {
+            require(
+                    Result.Done.class,
+                    maintenance.compact(cell.view().etcdIndex().orElseThrow()));
+            assertCompacted();
+        });
+    }
+
+    void defragment() {
+        check(!usable.isEmpty(), () -> {
+            require(Result.Done.class, maintenance.defragment(cell.view(), new ArrayList<>(), UNWATCHED));
+            assertDefragmented();
+        });
+    }
+
+    void reclaimSpace() {
+        raiseAlarm();
+        boolean hasAllVoters =
+                usable.size() == cluster.state().membership().voters().size();
+        check(hasAllVoters, () -> {
+            long revision = cell.view().etcdIndex().orElseThrow();
+            require(Result.Disarmed.class, maintenance.reclaim(cell.view(), revision, new ArrayList<>(), UNWATCHED));
+            assertThat(hasAllVoters).as("no voter is missing").isTrue();
+            assertCompacted();
+            assertDefragmented();
+            assertThat(cell.store().spaceQuota().alarms()).isEmpty();
+        });
+    }
+
+    /** Tries every member. */
+    void moveLeader() {
+        for (TestMember next : cluster.members()) {
+            boolean isCandidate = usable.contains(next) && !cluster.leader().equals(Optional.of(next));
+            check(isCandidate, () -> {
+                MemberView member = cell.view().members().stream()
+                        .filter(each -> each.name().equals(next.name()))
+                        .findFirst()
+                        .orElseThrow();
+                assertThat(new MaintenanceMembers(cell.view())
+                                .leaderCandidates()
+                                .contains(member))
+                        .as("%s is offered", next)
+                        .isEqualTo(isCandidate);
+                require(Result.Done.class, maintenance.moveLeader(cell.view(), member));
+                assertThat(cluster.leader()).contains(next);
+            });
+            cell.clock().advance(Duration.ofSeconds(1));
+        }
+    }
+
+    void disarmAlarm() {
+        raiseAlarm();
+        check(!usable.isEmpty(), () -> {
+            ClusterMaintenance.Overview overview = maintenance.look(cell.view());
+            if (overview.isRefused()) {
+                throw new ReportedFailure(overview);
+            }
+            assertThat(overview.alarms()).hasSize(1);
+            require(Result.Done.class, maintenance.disarm(overview.alarms()));
+            assertThat(cell.store().spaceQuota().alarms()).isEmpty();
+        });
+    }
+
+    private void raiseAlarm() {
+        cluster.raiseAlarm(cluster.leader().orElseThrow(), Alarm.Kind.NOSPACE);
+    }
+
+    private void assertCompacted() {
+        assertThat(cell.store().keyspace().compactedRevision()).isEqualTo(cluster.revision());
+    }
+
+    private void assertDefragmented() {
+        assertThat(cell.recipients("Defragment")).isNotEmpty().containsExactlyInAnyOrderElementsOf(usable);
+    }
+
+    private void check(boolean isPossibleForRoot, Cell.Step feature) {
+        cell.check(isPossibleForRoot && cell.fixture().restrictedUser().isEmpty(), feature, _ -> {});
+    }
+}

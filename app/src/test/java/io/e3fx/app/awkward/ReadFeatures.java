@@ -1,0 +1,252 @@
+package io.e3fx.app.awkward;
+
+import static io.e3fx.app.awkward.ReportedFailure.done;
+import static io.e3fx.app.awkward.ReportedFailure.require;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.e3fx.app.awkward.FlatKeys.Entry;
+import io.e3fx.app.exchange.ExportViewModel;
+import io.e3fx.app.exchange.FileFormat;
+import io.e3fx.app.exchange.Loss;
+import io.e3fx.app.fx.Background;
+import io.e3fx.app.fx.FxMailbox;
+import io.e3fx.app.health.CompareDriver;
+import io.e3fx.app.search.SearchDriver;
+import io.e3fx.app.session.Deletion;
+import io.e3fx.app.session.KeyAccess;
+import io.e3fx.app.session.PastKeys;
+import io.e3fx.app.session.ReadResult;
+import io.e3fx.app.session.Result;
+import io.e3fx.launcher.client.Bytes;
+import io.e3fx.launcher.client.Key;
+import io.e3fx.launcher.client.KeyHistory;
+import io.e3fx.launcher.client.KeyNode;
+import io.e3fx.launcher.client.Lease;
+import io.e3fx.launcher.client.Listing;
+import io.e3fx.launcher.usage.ClusterScan;
+import io.e3fx.testkit.TestMember;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** The rows that read. Each must return exactly the current readable keys, or report what it could not read. */
+final class ReadFeatures {
+
+    private static final long ALL_REVISIONS = 1000;
+
+    private ReadFeatures() {}
+
+    static void tree(Cell cell) {
+        cell.read(() -> assertKeys(
+                expand(cell.session().keys(), Key.ROOT).stream()
+                        .map(KeyNode::key)
+                        .toList(),
+                cell.readable("/")));
+    }
+
+    /** Lists every directory without values, as the tree does. */
+    static List<KeyNode> expand(KeyAccess keys, Key directory) {
+        List<KeyNode> children = new ArrayList<>();
+        require(ReadResult.Found.class, keys.list(directory, new Listing() {
+            @Override
+            public void begin() {
+                children.clear();
+            }
+
+            @Override
+            public void child(KeyNode child) {
+                children.add(child);
+            }
+
+            @Override
+            public boolean wantsValues() {
+                return false;
+            }
+
+            @Override
+            public void received(long bytes) {}
+        }));
+        return children.stream()
+                .flatMap(child -> child.isDirectory() ? expand(keys, child.key()).stream() : Stream.of(child))
+                .toList();
+    }
+
+    static void search(Cell cell) {
+        cell.read(() -> assertHits(
+                cell,
+                SearchDriver.inValues(cell.session().scan(), "d"),
+                entry -> entry.value().contains("d")));
+    }
+
+    static void expiringSoon(Cell cell) {
+        cell.read(() -> assertHits(
+                cell,
+                SearchDriver.expiringWithinAnHour(cell.session().scan()),
+                entry -> entry.lease() != 0
+                        && cell.store().leases().byId().get(entry.lease()).ttlSeconds() <= 3600));
+    }
+
+    private static void assertHits(Cell cell, SearchDriver search, Predicate<Entry> isHit) {
+        Map<String, Entry> readable = cell.readable("/");
+        assertKeys(search.keys(), FlatKeys.filter(readable, name -> isHit.test(readable.get(name))));
+        assertThat(search.hasUnreadable()).isEqualTo(cell.hasUnreadable("/"));
+    }
+
+    static void export(Cell cell) {
+        Queue<Runnable> work = new ArrayDeque<>();
+        Background background = new Background(work::add, new FxMailbox(cell.clock(), Runnable::run));
+        Path file = cell.file("export.json");
+        cell.read(() -> {
+            try (var model = new ExportViewModel(cell.session().scan().selections(), Key.SLASH, background)) {
+                model.formatProperty().set(FileFormat.ETCDCTL);
+                model.read(List.of(Key.of("/app")));
+                drain(work);
+                var ready = require(
+                        ExportViewModel.State.Ready.class, model.stateProperty().get());
+                assertThat(ready.keyCount()).isEqualTo(cell.readable("/app").size());
+                assertThat(ready.losses().counts().containsKey(Loss.UNREADABLE)).isEqualTo(cell.hasUnreadable("/app"));
+                model.write(file, _ -> {});
+                drain(work);
+            } finally {
+                drain(work);
+            }
+            assertThat(Pattern.compile("\"key\"\\s*:\\s*\"(.*?)\"[^}]*\"value\"\\s*:\\s*\"(.*?)\"")
+                            .matcher(Files.readString(file))
+                            .results()
+                            .map(pair -> List.of(decode(pair.group(1)), decode(pair.group(2)))))
+                    .containsExactlyInAnyOrderElementsOf(cell.readable("/app").entrySet().stream()
+                            .map(pair -> List.of(pair.getKey(), pair.getValue().value()))
+                            .toList());
+        });
+    }
+
+    private static void drain(Queue<Runnable> work) {
+        while (!work.isEmpty()) {
+            work.remove().run();
+        }
+    }
+
+    private static String decode(String base64) {
+        return FlatKeys.text(Base64.getDecoder().decode(base64));
+    }
+
+    static void count(Cell cell) {
+        cell.read(() -> assertThat(
+                        done(cell.session().keys().revisions().orElseThrow().count(Key.of("/app"))))
+                .isEqualTo(cell.readable("/app").size()));
+    }
+
+    static void storageScan(Cell cell) {
+        ClusterScan scan = cell.session().usageScan().orElseThrow();
+        cell.read(() -> {
+            var usage = done(Result.of(() -> scan.run(Bytes.EMPTY, Key.SLASH, (_, _) -> {})));
+            assertKeys(
+                    usage.largest().stream()
+                            .map(node -> Key.of(node.name(), Key.SLASH))
+                            .toList(),
+                    cell.readable("/"));
+            assertThat(usage.root().keys()).isEqualTo(cell.readable("/").size());
+            assertThat(usage.isRestricted()).isEqualTo(cell.hasUnreadable("/"));
+        });
+    }
+
+    static void history(Cell cell) {
+        PastKeys past = cell.session().past().orElseThrow();
+        cell.read(() -> {
+            for (String name : cell.readable("/app").keySet()) {
+                var found = require(PastKeys.Changes.Found.class, past.versions(cell.single(name), ALL_REVISIONS));
+                requireExhaustive(found.coverage());
+                assertThat(found.changes().reversed().stream().map(event -> FlatKeys.entry(event.node())))
+                        .as("the versions of %s", name)
+                        .containsExactlyElementsOf(cell.store().keyspace().log().stream()
+                                .filter(version -> FlatKeys.name(version).equals(name))
+                                .map(FlatKeys::entry)
+                                .toList());
+            }
+        });
+    }
+
+    static void deletedKeys(Cell cell) {
+        Map<String, Entry> deleted = FlatKeys.filter(cell.readable("/app"), name -> name.startsWith("/app/dir"));
+        deleted.put("/app/deleted", new Entry("old", 0));
+        cell.cluster().deletePrefix("/app/dir");
+        cell.cluster().delete("/apple");
+        cell.read(() -> {
+            var found = done(cell.session().past().orElseThrow().deleted(Key.of("/app"), ALL_REVISIONS));
+            requireExhaustive(found.coverage());
+            assertKeys(
+                    found.deletions().stream()
+                            .flatMap(deletion -> deletion.keys().stream())
+                            .map(Deletion.DeletedKey::key)
+                            .toList(),
+                    deleted);
+        });
+    }
+
+    private static void requireExhaustive(KeyHistory.Coverage coverage) {
+        if (!coverage.isExhaustive()) {
+            throw new ReportedFailure(coverage);
+        }
+    }
+
+    /** Needs no quorum. */
+    static void compareMembers(Cell cell) {
+        cell.check(
+                true, () -> cell.readable("/app").forEach((name, entry) -> compareMembers(cell, name, entry)), _ -> {});
+    }
+
+    private static void compareMembers(Cell cell, String name, Entry committed) {
+        var columns = CompareDriver.compare(
+                cell.session().memberReads().orElseThrow(), cell.view(), cell.single(name), cell.clock());
+        assertThat(columns)
+                .extracting(CompareDriver.Column::member)
+                .containsExactlyInAnyOrderElementsOf(cell.cluster().members().stream()
+                        .filter(member ->
+                                member.isRunning() && cell.fixture().endpoints().contains(member.endpoint()))
+                        .map(TestMember::name)
+                        .toList());
+        assertThat(columns)
+                .as("only the committed %s is marked as newest", name)
+                .allMatch(column ->
+                        column.isNewest() == column.node().map(FlatKeys::entry).equals(Optional.of(committed)));
+    }
+
+    static void leases(Cell cell) {
+        if (cell.hasUnreadable("/")) {
+            cell.check(false, () -> assertLeases(cell), _ -> {});
+            deleteUnreadableKeys(cell);
+        }
+        cell.read(() -> assertLeases(cell));
+    }
+
+    /** A server lists leases only for a user who may read all their keys. */
+    static void deleteUnreadableKeys(Cell cell) {
+        cell.keys("/").keySet().stream().filter(name -> !cell.isPermitted(name)).forEach(cell.cluster()::delete);
+    }
+
+    private static void assertLeases(Cell cell) throws InterruptedException {
+        Map<String, Entry> keys = cell.keys("/");
+        var listed = done(cell.session().leases().orElseThrow().list());
+        assertThat(listed.leases())
+                .extracting(Lease::id)
+                .containsExactlyInAnyOrderElementsOf(
+                        cell.store().leases().byId().keySet());
+        for (Lease lease : listed.leases()) {
+            assertKeys(
+                    lease.keys(), FlatKeys.filter(keys, name -> keys.get(name).lease() == lease.id()));
+        }
+    }
+
+    private static void assertKeys(List<Key> actual, Map<String, Entry> expected) {
+        assertThat(actual.stream().map(FlatKeys::name)).containsExactlyInAnyOrderElementsOf(expected.keySet());
+    }
+}

@@ -1,0 +1,329 @@
+package io.e3fx.app.awkward;
+
+import static io.e3fx.app.awkward.ReportedFailure.done;
+import static io.e3fx.app.awkward.ReportedFailure.require;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.e3fx.app.awkward.Cell.Expected;
+import io.e3fx.app.awkward.Cell.Step;
+import io.e3fx.app.awkward.FlatKeys.Entry;
+import io.e3fx.app.changes.Job;
+import io.e3fx.app.changes.JournalDriver;
+import io.e3fx.app.changes.JournaledKeys;
+import io.e3fx.app.changes.KeyTally;
+import io.e3fx.app.changes.TaskLabel;
+import io.e3fx.app.changes.TaskReport;
+import io.e3fx.app.exchange.DifferenceRun;
+import io.e3fx.app.exchange.DifferenceSurvey;
+import io.e3fx.app.exchange.DifferenceSurvey.Scope;
+import io.e3fx.app.exchange.Differences;
+import io.e3fx.app.exchange.KeyDifference;
+import io.e3fx.app.operations.CountDriver;
+import io.e3fx.app.operations.DeletionRun;
+import io.e3fx.app.operations.OnExisting;
+import io.e3fx.app.operations.OperationLimits;
+import io.e3fx.app.operations.Transfer;
+import io.e3fx.app.operations.TransferPlan;
+import io.e3fx.app.operations.TransferRun;
+import io.e3fx.app.operations.TransferSurvey;
+import io.e3fx.app.operations.TtlRun;
+import io.e3fx.app.session.ClusterLeases;
+import io.e3fx.app.session.KeyAccess;
+import io.e3fx.app.session.ReadResult;
+import io.e3fx.app.session.SnapshotSession;
+import io.e3fx.app.session.WriteResult;
+import io.e3fx.launcher.client.ApiVersion;
+import io.e3fx.launcher.client.Bytes;
+import io.e3fx.launcher.client.Key;
+import io.e3fx.launcher.client.KeyNode;
+import io.e3fx.launcher.client.KeyRange;
+import io.e3fx.launcher.client.Lease;
+import io.e3fx.launcher.client.Ttl;
+import io.e3fx.launcher.client.v3.V3Client;
+import io.e3fx.testkit.TestCluster;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/** The rows that write. Each has a preview, which returns the step that the user confirms, and the expected change. */
+final class WriteFeatures {
+
+    private static final OperationLimits LIMITS = OperationLimits.defaults();
+
+    /** In virtual time, after which the user cancels a task that waits for the cluster. */
+    private static final Duration PATIENCE = Duration.ofSeconds(1);
+
+    private final Cell cell;
+    private final JournaledKeys keys;
+
+    WriteFeatures(Cell cell) {
+        this.cell = cell;
+        keys = JournalDriver.journaled(cell.session().keys(), cell.clock());
+    }
+
+    void save() {
+        Map<String, Entry> edited = cell.readable("/app");
+        check(
+                () -> {
+                    List<KeyNode> opened = edited.keySet().stream()
+                            .map(cell::single)
+                            .map(this::read)
+                            .toList();
+                    return () -> opened.forEach(node -> require(
+                            WriteResult.Done.class,
+                            keys.save(
+                                    node.key(),
+                                    Bytes.of("saved"),
+                                    new Ttl.Unchanged(Optional.empty()),
+                                    node.modRevision())));
+                },
+                after -> edited.forEach((name, entry) -> after.keys().put(name, new Entry("saved", entry.lease()))));
+    }
+
+    void create() {
+        List<String> names =
+                cell.readable("/app").keySet().stream().map(name -> name + "2").toList();
+        cell.check(
+                cell.fixture().keepsQuorum(),
+                () -> names.forEach(name -> require(
+                        WriteResult.Done.class, keys.create(FlatKeys.key(name), Bytes.of("created"), Ttl.NONE))),
+                after -> names.forEach(name -> after.keys().put(name, new Entry("created", 0))));
+    }
+
+    void delete(String path) {
+        check(
+                !cell.hasUnreadable(path),
+                () -> previewDeletion(path),
+                after -> after.keys().keySet().removeIf(FlatKeys.atOrBelow(path)));
+    }
+
+    private Step previewDeletion(String path) throws InterruptedException {
+        OptionalLong revision = done(cell.session().revision());
+        KeyNode node = read(Key.of(path));
+        int count = CountDriver.count(keys, node.key(), revision.orElseThrow());
+        assertThat(count)
+                .as("the count in the confirmation")
+                .isEqualTo(cell.keys(path).size());
+        return task(
+                KeyTally.of(KeyTally.Effect.DELETE, count),
+                access -> new DeletionRun(access, List.of(node), revision, LIMITS));
+    }
+
+    void move() {
+        check(() -> previewTransfer(Transfer.Kind.MOVE), after -> {
+            after.overwritten().addAll(copies().keySet());
+            after.keys().putAll(copies());
+            after.keys().keySet().removeAll(cell.readable("/app").keySet());
+        });
+    }
+
+    void copy() {
+        check(() -> previewTransfer(Transfer.Kind.COPY), after -> after.keys().putAll(copies()));
+    }
+
+    private Step previewTransfer(Transfer.Kind kind) {
+        var result = new TransferSurvey(keys, LIMITS, cell.clock())
+                .survey(Transfer.to(kind, Key.of("/app"), Key.of("/other")), () -> false, _ -> {});
+        TransferPlan plan = require(TransferSurvey.Result.Planned.class, result).plan();
+        assertNamesUnreadable(plan.unreadable().source());
+        return task(
+                plan.tally(OnExisting.OVERWRITE),
+                access -> new TransferRun(access, plan, OnExisting.OVERWRITE, LIMITS, cell.clock()));
+    }
+
+    /** The readable keys of {@code /app}, with their names in {@code /other}. */
+    private Map<String, Entry> copies() {
+        Map<String, Entry> copies = new TreeMap<>();
+        cell.readable("/app").forEach((name, entry) -> copies.put(name.replaceFirst("/app", "/other"), entry));
+        return copies;
+    }
+
+    /** Also deletes the keys that the file lacks. */
+    void importFile() throws IOException {
+        List<String> names = List.of("dir/imported", "edited", "private/key");
+        Path file = Files.writeString(
+                cell.file("import.csv"),
+                names.stream().map(name -> name + ",imported\n").collect(Collectors.joining("", "key,value\n", "")));
+        check(
+                () -> applyAll(survey().ofFile(file, "/app", Scope.BOTH, () -> false), TransferPlan.Unreadable::target),
+                after -> {
+                    after.keys().keySet().removeIf(name -> name.startsWith("/app/") && cell.isPermitted(name));
+                    names.stream()
+                            .map("/app/"::concat)
+                            .filter(cell::isPermitted)
+                            .forEach(name -> after.keys().put(name, new Entry("imported", 0)));
+                });
+    }
+
+    void restore() throws Exception {
+        Map<String, Entry> saved = cell.readable("/app");
+        Path file = cell.file("backup.db");
+        TestCluster cluster = cell.cluster();
+        try (OutputStream out = Files.newOutputStream(file)) {
+            var client = (V3Client) cluster.otherClient(ApiVersion.V3);
+            cell.run(() -> client.maintenance()
+                    .snapshot(cluster.leader().orElseThrow().endpoint(), (part, _) -> {
+                        out.write(part);
+                        return true;
+                    }));
+        }
+        cluster.deletePrefix("/app/dir/");
+        List.of("/app/edited", "/app/later", "/app/private/key").forEach(name -> cluster.put(name, "later"));
+        try (SnapshotSession backup = SnapshotSession.open(file, Key.SLASH, cell.clock(), _ -> {})) {
+            check(
+                    () -> applyAll(
+                            survey().ofSnapshot(backup.keys(), List.of(Key.of("/app")), () -> false),
+                            TransferPlan.Unreadable::target),
+                    after -> after.keys().putAll(saved));
+        }
+    }
+
+    void compareAndApply() {
+        var route = new Transfer.Route(Key.of("/app"), Key.of("/other"));
+        check(
+                () -> applyAll(
+                        survey().ofDirectory(keys, Transfer.Kind.COPY, route, Scope.BOTH, () -> false, _ -> {}),
+                        TransferPlan.Unreadable::source),
+                after -> {
+                    after.keys()
+                            .keySet()
+                            .removeIf(FlatKeys.atOrBelow("/other")
+                                    .and(name -> cell.isPermitted(name.replaceFirst("/other", "/app"))));
+                    after.keys().putAll(copies());
+                });
+    }
+
+    private DifferenceSurvey survey() {
+        return new DifferenceSurvey(keys, cell.session().access(), LIMITS, cell.clock());
+    }
+
+    private Step applyAll(DifferenceSurvey.Result result, Function<TransferPlan.Unreadable, List<KeyRange>> side) {
+        Differences preview =
+                require(DifferenceSurvey.Result.Found.class, result).differences();
+        assertNamesUnreadable(side.apply(preview.plan().unreadable()));
+        DifferenceRun run = preview.taking(preview.list().stream()
+                .filter(row -> row.kind().isPossible())
+                .map(KeyDifference::key)
+                .collect(Collectors.toSet()));
+        return task(run.tally(), access -> run.job(access, LIMITS, cell.clock()));
+    }
+
+    private void assertNamesUnreadable(List<KeyRange> ranges) {
+        assertThat(cell.keys("/app").keySet())
+                .as("the preview's unreadable ranges %s contain exactly the unreadable keys", ranges)
+                .allMatch(name -> cell.isPermitted(name)
+                        == ranges.stream().noneMatch(range -> range.contains(FlatKeys.key(name))));
+    }
+
+    void setTtl() {
+        Map<String, Entry> selected = cell.readable("/app");
+        List<Key> paths = selected.keySet().stream().map(cell::single).toList();
+        var change = new TtlRun.Change.To(Duration.ofHours(2));
+        cell.check(
+                cell.fixture().keepsQuorum(),
+                task(
+                        KeyTally.of(KeyTally.Effect.UPDATE, paths.size()),
+                        access -> new TtlRun(access, paths, change, TtlRun.Notice.TELL, LIMITS, cell.clock())),
+                after -> selected.forEach(
+                        (name, entry) -> after.keys().put(name, new Entry(entry.value(), FlatKeys.NEW_LEASE))));
+    }
+
+    void undoDelete() {
+        undo(() -> previewDeletion("/app/dir"), Set.of());
+    }
+
+    void undoMove() {
+        undo(() -> previewTransfer(Transfer.Kind.MOVE), copies().keySet());
+    }
+
+    private void undo(Callable<Step> preview, Set<String> overwritten) {
+        Map<String, Entry> original = cell.keys("/");
+        cell.run(() -> preview.call().run());
+        cell.check(cell.fixture().keepsQuorum(), () -> run(JournalDriver.undo(keys)), after -> {
+            after.overwritten().addAll(overwritten);
+            after.keys().clear();
+            after.keys().putAll(original);
+        });
+    }
+
+    void revokeLease() {
+        ReadFeatures.deleteUnreadableKeys(cell);
+        long id = cell.cluster().entry("/app/dir/leased").orElseThrow().lease();
+        ClusterLeases leases = cell.session().leases().orElseThrow();
+        check(
+                () -> {
+                    Lease shown = done(leases.list()).leases().stream()
+                            .filter(lease -> lease.id() == id)
+                            .findFirst()
+                            .orElseThrow();
+                    return () -> assertThat(done(leases.revoke(shown))).isEmpty();
+                },
+                after -> {
+                    after.leases().remove(id);
+                    after.keys().values().removeIf(entry -> entry.lease() == id);
+                });
+    }
+
+    private void check(Callable<Step> preview, Consumer<Expected> change) {
+        check(true, preview, change);
+    }
+
+    private void check(boolean isPermitted, Callable<Step> preview, Consumer<Expected> change) {
+        if (cell.fixture().keepsQuorum()) {
+            cell.check(isPermitted, () -> preview.call().run(), change);
+        } else {
+            // The quorum is lost between the preview and its confirmation. A second preview must not use stale keys.
+            cell.check(false, cell.clock().call(preview), change);
+            cell.run(() -> assertThatThrownBy(preview::call).isInstanceOf(ReportedFailure.class));
+        }
+    }
+
+    private KeyNode read(Key key) {
+        ReadResult result = keys.read(key);
+        assertThat(result).isNotInstanceOf(ReadResult.Missing.class);
+        return require(ReadResult.Found.class, result).node();
+    }
+
+    private Step task(KeyTally confirmed, Function<KeyAccess, Job> work) {
+        return () -> {
+            KeyAccess together = keys.together(new TaskLabel(TaskLabel.Activity.MOVE, "task"));
+            TaskReport report = run(monitor ->
+                    work.apply(together.persistent(monitor::isCancelled)).run(monitor));
+            assertThat(report.applied())
+                    .as("the result matches the confirmation")
+                    .isEqualTo(confirmed);
+        };
+    }
+
+    private TaskReport run(Job job) {
+        Instant deadline = cell.clock().instant().plus(PATIENCE);
+        TaskReport report = job.run(new Job.Monitor() {
+            @Override
+            public boolean isCancelled() {
+                return cell.clock().instant().isAfter(deadline);
+            }
+
+            @Override
+            public void progress(int doneCount, int totalCount) {}
+        });
+        if (!report.isAllDone()) {
+            assertThat(report.doneCount()).as("steps done in %s", report).isZero();
+            throw new ReportedFailure(report);
+        }
+        return report;
+    }
+}

@@ -1,0 +1,250 @@
+package io.e3fx.testkit;
+
+import io.e3fx.launcher.client.Bytes;
+import io.e3fx.launcher.client.Credentials;
+import io.e3fx.launcher.client.Endpoint;
+import io.e3fx.node.v3.ByteString;
+import io.e3fx.node.v3.KeyRange;
+import io.e3fx.node.v3.V3AuthChange;
+import io.e3fx.node.v3.V3Permission;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Clusters on which a feature tends to fail although it works on a tidy one. All have v3 keys below {@code /app} and
+ * {@code /other}, two leases and some history. The app's tests run every feature against every constant.
+ */
+public enum AwkwardCluster {
+    /** The control. */
+    TIDY(3),
+
+    /** Nothing listens at the advertised URL. */
+    MAPPED_PORT(1) {
+        @Override
+        void arrange(Fixture fixture) {
+            fixture.mapPorts();
+        }
+    },
+
+    /** Another server with the same IDs listens at the advertised URL. */
+    TWINS(1) {
+        @Override
+        void arrange(Fixture fixture) {
+            fixture.addTwin();
+        }
+    },
+
+    /** The same with three members, of which the user can reach one. */
+    TWIN_CLUSTERS(3) {
+        @Override
+        void arrange(Fixture fixture) {
+            fixture.addTwin();
+        }
+    },
+
+    /** The first address is a learner's. */
+    LEARNER(2) {
+        @Override
+        void arrange(Fixture fixture) {
+            fixture.addLearner();
+        }
+    },
+
+    /** The first address is that of a partitioned member, which lacks the latest writes. */
+    STALE_MEMBER(3) {
+        @Override
+        void arrange(Fixture fixture) {
+            fixture.usableVoters.removeFirst().isolate();
+        }
+    },
+
+    /** A stale member and a current one survive {@link Fixture#injectLateFaults}, and cannot reach each other. */
+    NO_QUORUM(3) {
+        @Override
+        void arrange(Fixture fixture) {
+            STALE_MEMBER.arrange(fixture);
+            fixture.lateFaults.add(fixture.cluster.member("m3")::kill);
+            fixture.usableVoters.clear();
+        }
+    },
+
+    /** The user is not root, and has no permission for a range in the middle of {@code /app}. */
+    RESTRICTED_USER(2) {
+        @Override
+        void arrange(Fixture fixture) {
+            fixture.user = Optional.of(fixture.cluster.addUser("alice"));
+            fixture.permit("/", "/app/private/");
+            fixture.permit("/app/private0", "0");
+            fixture.cluster.enableAuth();
+        }
+    },
+
+    KEYS_BELOW_KEYS(1) {
+        @Override
+        void arrange(Fixture fixture) {
+            List.of("/app", "/app/dir", "/app/edited/below", "/other/dir", "/other/dir/same/below")
+                    .forEach(key -> fixture.cluster.put(key, "nested"));
+        }
+    },
+
+    /** Some names are equal after a lossy decoding, and some have the lowest or highest byte. */
+    BINARY_NAMES(1) {
+        @Override
+        void arrange(Fixture fixture) {
+            for (String name :
+                    List.of("/app/dir/\376", "/app/dir/\377", "/app/\0", "/app/\377/\377", "/other/dir/\375")) {
+                Bytes bytes = Bytes.of(name.getBytes(StandardCharsets.ISO_8859_1));
+                fixture.cluster.put(bytes, bytes, 0);
+            }
+        }
+    },
+
+    /** Keys-only ranges omit leases, and a learner rejects requests with another status code. */
+    ETCD_3_7(2) {
+        @Override
+        MemberFlags flags() {
+            return MemberFlags.ETCD_3_7;
+        }
+
+        @Override
+        void arrange(Fixture fixture) {
+            fixture.addLearner();
+        }
+    };
+
+    private final int voterCount;
+
+    AwkwardCluster(int voterCount) {
+        this.voterCount = voterCount;
+    }
+
+    public Fixture start(TestKit kit) {
+        Fixture fixture = new Fixture(kit, kit.cluster(voterCount, flags()));
+        writeOldKeys(fixture.cluster);
+        arrange(fixture);
+        writeLatestKeys(fixture.cluster, "recent");
+        return fixture;
+    }
+
+    MemberFlags flags() {
+        return MemberFlags.DEFAULT;
+    }
+
+    /** Runs before the latest writes. */
+    void arrange(Fixture fixture) {}
+
+    private static void writeOldKeys(TestCluster cluster) {
+        List.of(
+                        "/app/deleted",
+                        "/app/dir/same",
+                        "/app/edited",
+                        "/apple",
+                        "/other/dir/same",
+                        "/other/edited",
+                        "/other/extra",
+                        "/other/private/key")
+                .forEach(key -> cluster.put(key, "old"));
+        cluster.put("/app/dir/leased", "old", cluster.grantLease(Duration.ofMinutes(30)));
+        cluster.put("/app/private/key", "old", cluster.grantLease(Duration.ofDays(1)));
+    }
+
+    private static void writeLatestKeys(TestCluster cluster, String word) {
+        cluster.put("/app/edited", word);
+        cluster.put("/app/" + word, word);
+        cluster.put("/app/dir/" + word, word);
+        cluster.delete("/app/deleted");
+    }
+
+    /** A started cluster, how the user connects to it, and what is possible there. */
+    public static final class Fixture {
+        private final TestKit kit;
+        private final TestCluster cluster;
+        private final List<TestMember> entered;
+        private final List<TestMember> usableVoters;
+        private final List<KeyRange> permitted = new ArrayList<>();
+        private final List<Runnable> lateFaults = new ArrayList<>();
+        private Optional<Credentials> user = Optional.empty();
+        private Optional<TestCluster> twin = Optional.empty();
+
+        private Fixture(TestKit kit, TestCluster cluster) {
+            this.kit = kit;
+            this.cluster = cluster;
+            entered = new ArrayList<>(cluster.members());
+            usableVoters = new ArrayList<>(cluster.members());
+        }
+
+        public TestCluster cluster() {
+            return cluster;
+        }
+
+        public Optional<TestCluster> twin() {
+            return twin;
+        }
+
+        /** The addresses that the user enters. */
+        public List<Endpoint> endpoints() {
+            return entered.stream().map(TestMember::endpoint).toList();
+        }
+
+        /** Absent if authentication is disabled. */
+        public Optional<Credentials> restrictedUser() {
+            return user;
+        }
+
+        /** Whether the user may read and write the key. */
+        public boolean isPermitted(Bytes key) {
+            return user.isEmpty()
+                    || permitted.stream().anyMatch(range -> range.contains(ByteString.owning(key.toArray())));
+        }
+
+        /** The voters that the user can reach and that are part of a quorum, after the late faults. */
+        public List<TestMember> usableVoters() {
+            return List.copyOf(usableVoters);
+        }
+
+        public boolean keepsQuorum() {
+            return !usableVoters.isEmpty();
+        }
+
+        /** Injects the faults that would have kept a test from connecting and preparing, and lets clients notice them. */
+        public void injectLateFaults() {
+            while (!lateFaults.isEmpty()) {
+                lateFaults.removeFirst().run();
+                kit.clock().advance(Duration.ofSeconds(1));
+            }
+        }
+
+        private void addLearner() {
+            entered.addFirst(cluster.addLearner());
+        }
+
+        /** The user knows only the first member's port. */
+        private void mapPorts() {
+            cluster.members().forEach(member -> member.listenAt(kit.freeEndpoint()));
+            entered.subList(1, entered.size()).clear();
+            usableVoters.retainAll(entered);
+        }
+
+        /** The twin has the same revision and leases too, so that a guarded write would succeed there. */
+        private void addTwin() {
+            TestCluster other = cluster.twin();
+            for (TestMember member : other.members()) {
+                member.listenAt(cluster.member(member.name()).endpoint());
+                member.advertise(member.endpoint().toString());
+            }
+            mapPorts();
+            writeOldKeys(other);
+            writeLatestKeys(other, "twin");
+            twin = Optional.of(other);
+        }
+
+        private void permit(String from, String end) {
+            permitted.add(new KeyRange(ByteString.of(from), ByteString.of(end)));
+            cluster.commit(new V3AuthChange.GrantPermission(
+                    user.orElseThrow().user(), new V3Permission(V3Permission.Type.READWRITE, permitted.getLast())));
+        }
+    }
+}

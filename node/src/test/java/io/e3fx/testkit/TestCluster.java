@@ -16,6 +16,10 @@ import io.e3fx.node.cluster.Membership;
 import io.e3fx.node.machine.Command;
 import io.e3fx.node.machine.DataFormat;
 import io.e3fx.node.machine.State;
+import io.e3fx.node.v2.Content;
+import io.e3fx.node.v2.Expiry;
+import io.e3fx.node.v2.KeyCommand;
+import io.e3fx.node.v2.KeyPath;
 import io.e3fx.node.v3.Alarm;
 import io.e3fx.node.v3.ByteString;
 import io.e3fx.node.v3.Caller;
@@ -77,8 +81,9 @@ public final class TestCluster {
         exchangeHeartbeats();
     }
 
+    /** On one host, as the client URLs are: the app follows a loopback URL only to a member on the same machine. */
     private static List<MemberUrl> peerUrls(String name) {
-        return List.of(new MemberUrl("http://" + name + ".invalid:2380"));
+        return List.of(new MemberUrl("http://peers.invalid:" + (2380 + Integer.parseInt(name.substring(1)))));
     }
 
     private TestMember start(String name) {
@@ -185,6 +190,12 @@ public final class TestCluster {
     public void put(Bytes key, Bytes value, long lease) {
         commit(new V3Request.Put(
                 ByteString.owning(key.toArray()), ByteString.owning(value.toArray()), lease, Set.of()));
+    }
+
+    /** Sets a v2 key in the committed state. */
+    public void putV2(String key, String value) {
+        var content = new Content.Value(io.e3fx.node.v2.Bytes.of(value));
+        log.commit(new Command.OfKey(new KeyCommand.Set(KeyPath.of(key), content, Expiry.NEVER), now()));
     }
 
     public void delete(String key) {

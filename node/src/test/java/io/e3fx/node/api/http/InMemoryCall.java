@@ -1,6 +1,9 @@
 package io.e3fx.node.api.http;
 
+import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -114,7 +117,7 @@ public final class InMemoryCall<Q extends Message, R extends Message> implements
 
     private boolean respond() {
         switch (stream.next()) {
-            case AnswerStream.Next.Answer(R message) -> responses.accept(message);
+            case AnswerStream.Next.Answer(R message) -> responses.accept(eager(message));
             case AnswerStream.Next.End(CallStatus status) -> end(status);
             case AnswerStream.Next.Nothing() -> {
                 return false;
@@ -132,5 +135,19 @@ public final class InMemoryCall<Q extends Message, R extends Message> implements
     private void close() {
         isClosed = true;
         stream.close();
+    }
+
+    /** Uses the server's encoder, because protobuf's own takes quadratic time for a lazy list. */
+    private static Message eager(Message message) {
+        if (!(message instanceof LazyMessage)) {
+            return message;
+        }
+        int frameBytes = GrpcFrames.HEAD_BYTES + message.getSerializedSize();
+        ByteBuffer frame = new LazyBytes.Reader(GrpcWriter.lazyFrames(List.of(message)), frameBytes).next();
+        try {
+            return message.getParserForType().parseFrom(frame.position(GrpcFrames.HEAD_BYTES));
+        } catch (InvalidProtocolBufferException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 }

@@ -19,7 +19,6 @@ import io.e3fx.launcher.client.RefusedException;
 import io.e3fx.launcher.client.Ttl;
 import io.e3fx.launcher.client.WatchStream;
 import io.e3fx.launcher.client.Write;
-import io.e3fx.launcher.client.v3.V3ClientIT.Kind;
 import io.e3fx.launcher.cluster.ClusterFixture;
 import io.e3fx.launcher.cluster.NodeRuntime;
 import io.e3fx.launcher.cluster.RealEtcdCluster;
@@ -53,10 +52,15 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Timeout(120)
 class ClusterLoadIT {
 
+    enum Kind {
+        OURS,
+        REAL
+    }
+
     private static final int MAX_TXN_OPS = 64;
     private static final Pattern RANGE_END = Pattern.compile("\"range_end\":\"[^\"]*");
     private static final List<Process> PROCESSES = new ArrayList<>();
-    private static final Map<Kind, V3Client> WRITERS = new EnumMap<>(Kind.class);
+    private static final Map<Kind, V3Client> WRITERS = new EnumMap<>(ClusterLoadIT.Kind.class);
 
     private final AtomicInteger requests = new AtomicInteger();
     private V3Client writer;

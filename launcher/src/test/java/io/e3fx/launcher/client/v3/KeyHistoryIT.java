@@ -2,7 +2,6 @@ package io.e3fx.launcher.client.v3;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.assertj.core.api.Assumptions.assumeThat;
 
 import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.ClientOptions;
@@ -19,11 +18,6 @@ import io.e3fx.launcher.client.RefusedException;
 import io.e3fx.launcher.client.Ttl;
 import io.e3fx.launcher.client.Watch.Scope;
 import io.e3fx.launcher.client.Write;
-import io.e3fx.launcher.client.v3.V3ClientIT.Kind;
-import io.e3fx.launcher.cluster.ClusterFixture;
-import io.e3fx.launcher.cluster.LocalCluster;
-import io.e3fx.launcher.cluster.NodeRuntime;
-import io.e3fx.launcher.cluster.RealEtcdCluster;
 import io.e3fx.launcher.etcdctl.Relay;
 import java.net.URI;
 import java.nio.file.Path;
@@ -50,17 +44,22 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Key history on one member of ours and on one of real etcd. The tests that compact or enable auth run last. */
 @ParameterizedClass
-@EnumSource(Kind.class)
+@EnumSource(KeyHistoryIT.Kind.class)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Timeout(120)
 class KeyHistoryIT {
+
+    enum Kind {
+        OURS,
+        REAL
+    }
 
     private static final List<String> REQUESTS = new CopyOnWriteArrayList<>();
 
     @TempDir
     private static Path folder;
 
-    private static AutoCloseable member;
+    private static Servers member;
     private static Relay relay;
     private static V3Client client;
 
@@ -72,18 +71,11 @@ class KeyHistoryIT {
 
     @BeforeParameterizedClassInvocation
     static void start(Kind kind) throws Exception {
-        if (kind == Kind.REAL) {
-            assumeThat(RealEtcdCluster.isInstalled()).as("etcd is installed").isTrue();
-            member = RealEtcdCluster.start(folder.resolve("real"), 1);
-        } else {
-            LocalCluster ours =
-                    LocalCluster.open(ClusterFixture.prepare(folder.resolve("ours"), 1), NodeRuntime.find(), _ -> {});
-            member = ours;
-            ours.start();
-            ours.awaitReady(ClusterFixture.PATIENCE);
-        }
-        relay = new Relay(
-                URI.create(V3ClientIT.endpoints(member).getFirst().toString()).getPort());
+        member = kind == Kind.REAL
+                ? ProcessServers.etcd(folder.resolve("real"))
+                : ProcessServers.ours(folder.resolve("ours"));
+        member.start(1);
+        relay = new Relay(URI.create(member.endpoints().getFirst().toString()).getPort());
         client = connect(ClientOptions.defaults().withListener((_, _, body) -> body.ifPresent(REQUESTS::add)));
     }
 
@@ -256,7 +248,7 @@ class KeyHistoryIT {
         long revision = set("/app/other", "3");
         client.write(new Write.Delete(Key.of("/app/mine/b")));
         client.write(new Write.Delete(Key.of("/app/other")));
-        V3ClientIT.enableAuth(client);
+        member.enableAuth();
         try (V3Client user = connect(ClientOptions.defaults().withCredentials(new Credentials("anna", "pass")))) {
             assertThat(past(user, "/app/mine/a", Scope.KEY).changes).containsExactly("CREATE /app/mine/a null>1");
             assertThat(past(user, "/app/mine/b", Scope.KEY).changes).hasSize(2);

@@ -3,43 +3,31 @@ package io.e3fx.launcher.client.v3;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.launcher.client.Bytes;
-import io.e3fx.launcher.client.ClientOptions;
-import io.e3fx.launcher.client.Credentials;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
 import io.e3fx.launcher.client.Listing;
 import io.e3fx.launcher.client.Ttl;
 import io.e3fx.launcher.client.Write;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.api.Test;
 
-/** All that is below a directory, listed by three members of ours and by three of the real etcd. */
-@Tag("long")
-@Timeout(300)
-class SubtreeListingIT {
+/** Recursive v3 listings. */
+interface SubtreeContract extends ContractPart {
 
-    @ParameterizedTest
-    @EnumSource
-    void eachKeyAndDirectoryIsToldOnceAsFarAsTheUserMaySeeIt(V3ClientIT.Kind kind, @TempDir Path folder)
-            throws Exception {
-        try (AutoCloseable own = V3ClientIT.startOwn(kind, folder);
-                V3Client root = client(own, ClientOptions.defaults())) {
-            Told none = new Told();
+    @Test
+    default void listsEachReadableKeyAndDirectoryOnce() throws Exception {
+        try (V3Client root = connect()) {
+            Collected none = new Collected();
             root.listAll(Key.ROOT, none);
             assertThat(none.nodes).isEmpty();
             for (String key : List.of("/app/mine/a", "/app/b", "/app/b-c", "/app/b/c/d", "/app2", "bare")) {
                 set(root, key, key.length());
             }
             root.write(new Write.Set(Key.of("/app/timed"), Bytes.of("7"), Ttl.of(Duration.ofSeconds(500))));
-            Told all = new Told();
+            Collected all = new Collected();
             root.listAll(Key.ROOT, all);
             assertThat(all.names())
                     .containsExactly(
@@ -59,14 +47,13 @@ class SubtreeListingIT {
                     .filteredOn(node -> node.ttl().isPresent())
                     .extracting(KeyNode::key)
                     .containsExactly(Key.of("/app/timed"));
-            Told below = new Told();
+            Collected below = new Collected();
             root.listAll(Key.of("/app/b"), below);
             assertThat(below.names()).containsExactly("/app/b/c/", "/app/b/c/d");
 
-            V3ClientIT.enableAuth(root);
-            Credentials anna = new Credentials("anna", "pass");
-            try (V3Client user = client(own, ClientOptions.defaults().withCredentials(anna))) {
-                Told mine = new Told();
+            servers().enableAuth();
+            try (V3Client user = connect(options().withCredentials(Servers.ANNA))) {
+                Collected mine = new Collected();
                 user.listAll(Key.ROOT, mine);
                 assertThat(mine.names()).containsExactly("/app/", "/app/mine/", "/app/mine/a");
                 assertThat(user.unreadable())
@@ -81,15 +68,13 @@ class SubtreeListingIT {
         }
     }
 
-    @ParameterizedTest
-    @EnumSource
-    void aCompactionMeanwhileDoesNotEndIt(V3ClientIT.Kind kind, @TempDir Path folder) throws Exception {
-        try (AutoCloseable own = V3ClientIT.startOwn(kind, folder);
-                V3Client client = client(own, ClientOptions.defaults())) {
+    @Test
+    default void recursiveListingSurvivesACompaction() throws Exception {
+        try (V3Client client = connect()) {
             for (int number = 0; number < 150; number++) {
                 set(client, "/many/%03d".formatted(number), number);
             }
-            Told told = new Told() {
+            Collected listed = new Collected() {
                 @Override
                 public void child(KeyNode child) {
                     if (nodes.isEmpty()) {
@@ -98,8 +83,8 @@ class SubtreeListingIT {
                     super.child(child);
                 }
             };
-            client.listAll(Key.of("/many"), told);
-            assertThat(told.names())
+            client.listAll(Key.of("/many"), listed);
+            assertThat(listed.names())
                     .isEqualTo(IntStream.range(0, 150)
                             .mapToObj("/many/%03d"::formatted)
                             .toList());
@@ -114,7 +99,7 @@ class SubtreeListingIT {
         }
     }
 
-    private static class Told implements Listing {
+    class Collected implements Listing {
         final List<KeyNode> nodes = new ArrayList<>();
 
         @Override
@@ -144,9 +129,5 @@ class SubtreeListingIT {
                 .value()
                 .node()
                 .modRevision();
-    }
-
-    private static V3Client client(AutoCloseable own, ClientOptions options) {
-        return new V3Client(V3ClientIT.endpoints(own), options);
     }
 }

@@ -57,14 +57,21 @@ final class Cell implements AutoCloseable {
         this.folder = folder;
         fixture = kind.start(kit);
         twinAtStart = twinStore();
-        Stream.concat(Stream.of(cluster()), fixture.twin().stream())
-                .forEach(each ->
-                        each.traffic().beforeEach(request -> MAINTENANCE.contains(request.method()), maintenance::add));
         ClusterAccess access =
                 new ClusterAccess(fixture.endpoints(), fixture.restrictedUser(), Optional.empty(), AddressMap.NONE);
         session = new Session(access.with(ApiVersion.V3).in(kit.environment()), _ -> {}, view::set, _ -> {});
+        // No row uses the metrics that a session prefetches, and rendering them for every cell is slow.
+        cluster()
+                .members()
+                .forEach(_ -> cluster()
+                        .traffic()
+                        .refuseNext(request -> request.target().equals("/metrics")));
         session.start();
         clock().settle();
+        cluster().traffic().clearFaults();
+        Stream.concat(Stream.of(cluster()), fixture.twin().stream())
+                .forEach(each ->
+                        each.traffic().beforeEach(request -> MAINTENANCE.contains(request.method()), maintenance::add));
     }
 
     Fixture fixture() {

@@ -8,28 +8,29 @@ import io.e3fx.app.fx.FxExtension;
 import io.e3fx.app.members.MaintenanceTool;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.search.SearchTool;
-import io.e3fx.app.session.ClusterAccess;
 import io.e3fx.app.session.KeyAccess;
 import io.e3fx.app.session.WriteCaution;
 import io.e3fx.app.session.WriteResult;
+import io.e3fx.launcher.client.Accounts;
 import io.e3fx.launcher.client.ApiVersion;
 import io.e3fx.launcher.client.Bytes;
-import io.e3fx.launcher.client.Endpoint;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.Ttl;
 import io.e3fx.launcher.client.Write;
+import io.e3fx.testkit.TestCluster;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import javafx.scene.input.Clipboard;
 import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.Test;
 
-/** What a person does with the keys of the v3 API, from an address on. */
+/** Browsing, editing and watching keys, and maintenance. */
 class V3WindowTest extends KitWindow {
 
     @Test
-    void anAddressIsEnoughAndWhatOthersChangeIsFollowedAndNotOverwritten() throws Exception {
+    void connectsByAddressResolvesAConflictAndUndoesADelete() throws Exception {
         put("/app/greeting", "hello");
         put("plain", "no slash");
         driver.click("#address");
@@ -59,12 +60,12 @@ class V3WindowTest extends KitWindow {
         driver.expect("it is gone", () -> get("/app/greeting").isEmpty());
         driver.expect("its directory, too", () -> !driver.isInTree("/app"));
         driver.click("#toast-action");
-        driver.expect("it is brought back", () -> get("/app/greeting").equals("mine"));
+        driver.expect("the restored key", () -> get("/app/greeting").equals("mine"));
         assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
     }
 
     @Test
-    void newKeysAreMadeWithATimeAndThatTimeIsKept() throws Exception {
+    void createsAKeyWithTheKeyboard() throws Exception {
         connect();
         driver.robot().interact(() -> driver.workspace().run(AppCommand.NEW_KEY));
         driver.expect("the dialog", () -> driver.hasFocus("#new-path"));
@@ -72,12 +73,12 @@ class V3WindowTest extends KitWindow {
         driver.tabTo("#new-value");
         driver.type("first");
         driver.press(KeyCode.SHORTCUT, KeyCode.ENTER);
-        driver.expect("made", () -> get("/session/one").equals("first"));
+        driver.expect("the new key", () -> get("/session/one").equals("first"));
         driver.expect("shown", () -> driver.value().equals("first"));
     }
 
     @Test
-    void directoriesAreMadeByTheSeparatorThatIsChosen() {
+    void usesTheSelectedSeparator() {
         put("app:db:host", "one");
         put("app:db:port", "5432");
         put("web/one", "1");
@@ -107,7 +108,7 @@ class V3WindowTest extends KitWindow {
         driver.tabTo("#new-value");
         driver.type("two");
         driver.press(KeyCode.SHORTCUT, KeyCode.ENTER);
-        driver.expect("made", () -> get("app:db:user:name").equals("two"));
+        driver.expect("the new key", () -> get("app:db:user:name").equals("two"));
         driver.expect("shown", () -> driver.value().equals("two"));
 
         driver.reveal(Key.parse("app:db", ':'));
@@ -119,7 +120,6 @@ class V3WindowTest extends KitWindow {
         driver.expect("the focus on Cancel", () -> driver.hasFocus("#dialog-cancel"));
         assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
         driver.click("#dialog-action");
-        // The finished task selects its target, which must not happen after the next step.
         driver.expect("the end of the move", () -> driver.showsToast("Moved 3 keys."));
         assertThat(get("app:data:user:name")).isEqualTo("two");
         assertThat(get("app:db:host")).isEmpty();
@@ -136,20 +136,18 @@ class V3WindowTest extends KitWindow {
     }
 
     @Test
-    void whatAKeyWasAndWhatWasDeletedIsBroughtBack() throws Exception {
+    void restoresAnEarlierVersionAndADeletedPrefix() throws Exception {
         put("/app/greeting", "first\nline\n");
         put("/app/greeting", "second\nline\n");
         put("/old/a", "1");
         put("/old/b/c", "2");
-        ask(
-                "deleterange",
-                "{\"key\":\"%s\",\"range_end\":\"%s\"}".formatted(V3Curl.base64("/old/"), V3Curl.base64("/old0")));
+        cluster.deletePrefix("/old/");
         connect();
         driver.reveal("/app/greeting");
         driver.expect("the value", () -> driver.value().startsWith("second"));
         driver.robot().interact(() -> driver.workspace().run(AppCommand.HISTORY));
-        driver.expect("the one before", () -> driver.isUsable("#dialog-action"));
-        driver.expect("what differs", () -> driver.isUsable("#difference"));
+        driver.expect("the previous version", () -> driver.isUsable("#dialog-action"));
+        driver.expect("the diff", () -> driver.isUsable("#difference"));
         assertThat(driver.hasFocus("#past-changes")).isTrue();
         assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
         driver.press(KeyCode.SHORTCUT, KeyCode.ENTER);
@@ -170,13 +168,13 @@ class V3WindowTest extends KitWindow {
     }
 
     @Test
-    void theHistoryIsCompactedAndTheMembersAreDefragmented() {
+    void compactsAndDefragments() {
         put("/app/greeting", "first");
         put("/app/greeting", "second");
         connect();
         driver.robot().interact(() -> driver.workspace().run(MaintenanceTool.OPEN));
         driver.click("#maintenance-COMPACT");
-        driver.expect("the question", () -> driver.hasFocus("#maintenance-typed"));
+        driver.expect("the confirmation", () -> driver.hasFocus("#maintenance-typed"));
         assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
         driver.click("#dialog-action");
         driver.expect("done", () -> driver.showsPartly("Compacted up to revision 3. Defragment"));
@@ -189,54 +187,56 @@ class V3WindowTest extends KitWindow {
         assertThat(get("/app/greeting")).isEqualTo("second");
     }
 
-    /** Asks for a snapshot in this file, and waits until this is said. */
-    final void saveSnapshot(Path file, String outcome) {
+    @Test
+    void savesASnapshot() {
+        Path file = home.resolve("snapshot.db");
         put("/app/greeting", "hello");
         connect();
         driver.robot().interact(() -> driver.workspace().run(MaintenanceTool.OPEN));
         driver.click("#maintenance-SNAPSHOT");
-        driver.expect("the question", () -> driver.hasFocus("#maintenance-typed"));
+        driver.expect("the confirmation", () -> driver.hasFocus("#maintenance-typed"));
         driver.press(KeyCode.SHORTCUT, KeyCode.A);
         driver.type(file.toString());
         assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
         driver.press(KeyCode.ENTER);
-        driver.expect(outcome, () -> driver.showsPartly(outcome));
+        driver.expect("the report", () -> driver.showsPartly("Saved: "));
+        assertThat(file).isNotEmptyFile();
     }
 
     @Test
-    void whatAnyoneDoesToADirectoryIsListedFromHistoryAndAsItHappens() {
+    void listsPastAndLiveEventsOfAPrefix() {
         put("/app/greeting", "first");
         put("/app/greeting", "second");
         put("/else", "1");
-        ask("compaction", "{\"revision\":2}");
+        cluster.compact(2);
         connect();
         driver.reveal("/app");
         driver.expect("the directory", () -> driver.isInTree("/app/greeting"));
         driver.robot().interact(() -> driver.workspace().run(EventsTool.OPEN));
         driver.expect("history", () -> events().equals(List.of("CHANGED /app/greeting")));
-        driver.expect("its begin", () -> driver.showsPartly("Compacted up to revision 2. Values"));
+        driver.expect("the compaction notice", () -> driver.showsPartly("Compacted up to revision 2. Values"));
 
         put("/app/in/new", "live");
         put("/else", "2");
-        ask("deleterange", "{\"key\":\"%s\"}".formatted(V3Curl.base64("/app/greeting")));
+        cluster.delete("/app/greeting");
         driver.expect(
-                "what happens",
+                "the live events",
                 () -> events().equals(
                                 List.of("DELETED /app/greeting", "CREATED /app/in/new", "CHANGED /app/greeting")));
         assertThat(driver.shows("This window")).isFalse();
         driver.workspace().cluster().access().create(Key.of("/app/mine"), Bytes.of("1"), Ttl.NONE);
-        driver.expect("one's own", () -> driver.shows("This window"));
+        driver.expect("this window's write", () -> driver.shows("This window"));
 
         assertThat(driver.hasFocus("#events-table")).isTrue();
         driver.press(KeyCode.END);
-        driver.expect("what differs", () -> driver.isUsable("#difference"));
+        driver.expect("the diff", () -> driver.isUsable("#difference"));
         assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
         driver.robot().clickOn("/app/in/new");
         driver.expect("the key", () -> driver.value().equals("live"));
     }
 
     @Test
-    void whatOthersDoToAWatchedKeyIsToldInAnotherTabToo() {
+    void notifiesOfAWatchedKeyInAnotherTab() {
         put("/app/greeting", "hello");
         connect();
         driver.reveal("/app/greeting");
@@ -252,26 +252,20 @@ class V3WindowTest extends KitWindow {
         driver.robot().clickOn("Home");
         driver.expect("another tab", () -> !driver.hasWorkspace());
         put("/app/greeting", "theirs");
+        driver.advance(Duration.ofSeconds(1));
         driver.expect("the notice", () -> driver.showsPartly("/app/greeting to \u201ctheirs\u201d"));
         assertThat(driver.showsPartly("earlier change"))
-                .as("one's own is not told")
+                .as("own writes cause no notice")
                 .isFalse();
         assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
         driver.click("#notice");
-        driver.expect("what it was and is", () -> driver.isUsable("#difference"));
+        driver.expect("the diff", () -> driver.isUsable("#difference"));
         assertThat(driver.count("#notice")).isZero();
         assertThat(events().getFirst()).isEqualTo("CHANGED /app/greeting");
     }
 
-    /** What is listed, the newest first. */
-    final List<String> events() {
-        return driver.robot().lookup("#events-table").<SeenEvent>queryTableView().getItems().stream()
-                .map(seen -> seen.kind() + " " + seen.event().node().key())
-                .toList();
-    }
-
     @Test
-    void similarKeysHaveTheirOwnRowsAndAreOpenedAndCopiedExactly() {
+    void opensAndCopiesSimilarKeysExactly() {
         Map<String, String> rows = Map.of("foo", "foo", "/foo", "/foo", "foo ", "\"foo \"", "foo\r", "\"foo\\r\"");
         rows.forEach((key, row) -> put(key, "value of " + row));
         connect();
@@ -291,7 +285,7 @@ class V3WindowTest extends KitWindow {
     }
 
     @Test
-    void aDraftStaysWithItsKeyWhenThatBecomesADirectory() {
+    void keepsADraftWhenItsKeyGainsChildren() {
         put("/h", "one");
         connect();
         driver.reveal("/h");
@@ -312,21 +306,18 @@ class V3WindowTest extends KitWindow {
     }
 
     @Test
-    void aKeyIsMadeWithoutASlashInFront() {
+    void createsAKeyWithoutALeadingSlash() {
         connect();
         driver.robot().interact(() -> driver.workspace().run(AppCommand.NEW_KEY));
         driver.expect("the dialog", () -> driver.hasFocus("#new-path"));
         driver.press(KeyCode.SHORTCUT, KeyCode.A);
         driver.type("plain");
         driver.press(KeyCode.SHORTCUT, KeyCode.ENTER);
-        driver.expect(
-                "made",
-                () -> ask("range", "{\"key\":\"%s\"}".formatted(V3Curl.base64("plain")))
-                        .contains("\"kvs\""));
+        assertThat(cluster.entry("plain")).isPresent();
     }
 
     @Test
-    void bytesThatAreNoTextAreEditedWithoutLosingOne() {
+    void editsABinaryValueLosslessly() {
         ask("put", "{\"key\":\"%s\",\"value\":\"/wD+YQ==\"}".formatted(V3Curl.base64("/bytes")));
         connect();
         driver.reveal("/bytes");
@@ -337,14 +328,12 @@ class V3WindowTest extends KitWindow {
         driver.press(KeyCode.SHORTCUT, KeyCode.END);
         driver.type(" 0a");
         driver.click("#save");
-        driver.expect(
-                "saved",
-                () -> ask("range", "{\"key\":\"%s\"}".formatted(V3Curl.base64("/bytes")))
-                        .contains("/wD+YQo="));
+        assertThat(ask("range", "{\"key\":\"%s\"}".formatted(V3Curl.base64("/bytes"))))
+                .contains("/wD+YQo=");
     }
 
     @Test
-    void aKeyIsFoundByItsValueAndItsPathCompletedAndKeptAsABookmark() {
+    void searchesBookmarksAndCompletesKeys() {
         put("/deep/in/a/place", "needle");
         put("/deep/other", "hay");
         connect();
@@ -367,12 +356,7 @@ class V3WindowTest extends KitWindow {
         assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
         driver.press(KeyCode.DOWN);
         driver.press(KeyCode.ENTER);
-        driver.expect("gone there", () -> driver.value().equals("hay"));
-    }
-
-    private List<String> goToNames() {
-        return FxExtension.onFx(() -> List.copyOf(
-                driver.robot().lookup("#go-to-names").<String>queryListView().getItems()));
+        driver.expect("the completed key", () -> driver.value().equals("hay"));
     }
 
     @Test
@@ -407,18 +391,16 @@ class V3WindowTest extends KitWindow {
     }
 
     @Test
-    void whereOthersDependOnTheClusterAWordIsTypedBeforeADirectoryOrTheHistoryGoes() throws Exception {
+    void productionRequiresTypedConfirmationForRecursiveDeleteAndCompaction() throws Exception {
         put("/app/one", "1");
         put("/app/two", "2");
-        open(ClusterAccess.of(Endpoint.parseList(cluster.url()))
-                .with(ApiVersion.V3)
-                .with(WriteCaution.PRODUCTION));
+        open(access(ApiVersion.V3).with(WriteCaution.PRODUCTION));
         driver.expect("the mark", () -> driver.count("#production-mark") == 1);
         driver.reveal("/app");
         driver.expect("the directory", () -> driver.isInTree("/app/one"));
         driver.robot().interact(() -> driver.workspace().run(AppCommand.DELETE));
         driver.click("#dialog-action");
-        driver.expect("the question", () -> driver.hasFocus("#production-word"));
+        driver.expect("the confirmation", () -> driver.hasFocus("#production-word"));
         driver.type("prod");
         driver.press(KeyCode.ENTER);
         driver.expect("not yet", () -> driver.showsPartly("or cancel"));
@@ -430,6 +412,91 @@ class V3WindowTest extends KitWindow {
         driver.robot().interact(() -> driver.workspace().run(MaintenanceTool.OPEN));
         driver.click("#maintenance-COMPACT");
         driver.click("#dialog-action");
-        driver.expect("the question again", () -> driver.hasFocus("#production-word"));
+        driver.expect("another confirmation", () -> driver.hasFocus("#production-word"));
+    }
+
+    @Test
+    void copiesV2KeysToV3WithTheirTtls() {
+        cluster.http("PUT", "/v2/keys/old/a", "value=1");
+        cluster.http("PUT", "/v2/keys/old/in/b", "value=2&ttl=500");
+        openPage(ApiVersion.V2);
+        driver.expect("the directory", () -> driver.shows("/old") && driver.isUsable("#api-v3"));
+        driver.robot().interact(() -> driver.workspace().run(AppCommand.COPY_TO_OTHER_API));
+        driver.expect("the plan", () -> driver.showsPartly("Copy 2 keys"));
+        driver.click("#dialog-action");
+        driver.expect(
+                "both are there",
+                () -> get("/old/a").equals("1")
+                        && cluster.entry("/old/in/b").orElseThrow().lease() != 0);
+        driver.expect("and shown", () -> driver.shows("/old"));
+    }
+
+    @Test
+    void listsLiveV2Events() {
+        openPage(ApiVersion.V2);
+        cluster.http("PUT", "/v2/keys/d/short", "value=1&ttl=1");
+        driver.expect("the directory", () -> driver.shows("/d"));
+        driver.robot().interact(() -> driver.workspace().run(EventsTool.OPEN));
+        driver.advance(Duration.ofSeconds(1));
+        driver.expect("the expiry", () -> events().equals(List.of("EXPIRED /d/short", "CREATED /d/short")));
+        driver.expect("the hint", () -> driver.showsPartly("The v2 API does not provide earlier events"));
+        driver.click("#events-watch");
+        cluster.http("DELETE", "/v2/keys/d?recursive=true", "");
+        driver.expect("the deletion", () -> events().getFirst().equals("DELETED /d"));
+        driver.expect("the notice", () -> driver.showsPartly("Another client deleted /d"));
+    }
+
+    @Test
+    void reloadsARestoredClusterAndRejectsOldRevisions() throws Exception {
+        put("/k", "in the snapshot");
+        cluster.enableAuth();
+        var backup = cluster.state();
+        open(access(ApiVersion.V3).as(TestCluster.ROOT, Accounts.UNKNOWN));
+        driver.reveal("/k");
+        type("lost");
+        driver.click("#save");
+        type("draft");
+        put("/later", "lost");
+        driver.expect("revision 4", () -> driver.isInTree("/later"));
+
+        cluster.restore(backup);
+        driver.advance(Duration.ofSeconds(3));
+
+        driver.expect("the notice", () -> driver.showsPartly("rolled back from revision 4 to 2"));
+        driver.expect("reloaded", () -> driver.shows("Live") && driver.isInTree("/k"));
+        assertThat(driver.isInTree("/later")).isFalse();
+        // It gets revision 3, as the save before the restore did.
+        put("/k", "theirs");
+        assertThat(FxExtension.onFx(() -> driver.workspace()
+                        .cluster()
+                        .changes()
+                        .journalProperty()
+                        .get()
+                        .nextUndo()))
+                .isEmpty();
+        driver.reveal("/k");
+        driver.expect("the draft", () -> driver.isUsable("#save") && driver.showsPartly("Your draft is unchanged"));
+        driver.robot().interact(() -> driver.workspace().run(AppCommand.SAVE));
+        driver.expect("the conflict", () -> driver.showsPartly("Not saved"));
+        assertThat(get("/k")).isEqualTo("theirs");
+    }
+
+    private void type(String text) {
+        driver.expect("it can be edited", () -> driver.isUsable("#edit"));
+        driver.robot().interact(() -> driver.workspace().run(AppCommand.EDIT));
+        driver.press(KeyCode.SHORTCUT, KeyCode.A);
+        driver.type(text);
+    }
+
+    /** The listed events, newest first. */
+    private List<String> events() {
+        return driver.robot().lookup("#events-table").<SeenEvent>queryTableView().getItems().stream()
+                .map(seen -> seen.kind() + " " + seen.event().node().key())
+                .toList();
+    }
+
+    private List<String> goToNames() {
+        return FxExtension.onFx(() -> List.copyOf(
+                driver.robot().lookup("#go-to-names").<String>queryListView().getItems()));
     }
 }

@@ -116,7 +116,7 @@ class WorkspaceTest {
         Set<AppCommand> needed = new HashSet<>(menu.commands());
         needed.removeIf(command -> !command.needsCluster());
         needed.remove(AppCommand.CLOSE_TAB);
-        // Only a snapshot has these; see SnapshotTabIT.
+        // Only a snapshot has these; see SnapshotWindowTest.
         needed.removeAll(Set.of(AppCommand.RESTORE_KEYS, AppCommand.LOCAL_COPY));
         assertThat(workspace.offeredProperty().getValue()).containsExactlyInAnyOrderElementsOf(needed);
     }

@@ -9,7 +9,11 @@ import io.e3fx.app.operations.WriteForm;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.launcher.client.ApiVersion;
 import io.e3fx.launcher.client.Bytes;
+import io.e3fx.testkit.MemberFlags;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.regex.Pattern;
@@ -21,64 +25,69 @@ import javafx.scene.control.TabPane;
 import org.junit.jupiter.api.Test;
 
 /** The v3 and v2 keys of a cluster in one tab. */
-abstract class OneTabScenarios extends V3Window {
+class OneTabWindowTest extends KitWindow {
+
+    private static final Duration KEY_COUNT_POLL = Duration.ofSeconds(2);
 
     @Test
-    void anEmptyClusterOpensOnV3AndShowsKeysOfBothApisAsTheyAreWritten() {
+    void emptyClusterOpensOnV3AndCountsKeysOfBothApis() {
         connectByAddress();
         driver.requireLive(ApiVersion.V3);
-        driver.await("both are empty", () -> showsCounts(0, 0) && driver.shows("No keys yet"));
+        driver.expect("both are empty", () -> showsCounts(0, 0) && driver.shows("No keys yet"));
 
         putV2("/foo", "of v2");
-        driver.await("the v2 key", () -> showsCounts(0, 1) && driver.shows("1 key in v2"));
+        driver.advance(KEY_COUNT_POLL);
+        driver.expect("the v2 key", () -> showsCounts(0, 1) && driver.shows("1 key in v2"));
         assertThat(FxExtension.onFx(() -> driver.shows("No keys yet"))).isFalse();
         assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
         driver.click("#show-other-api");
         driver.requireLive(ApiVersion.V2);
-        driver.await("its row", () -> driver.isInTree("/foo"));
+        driver.expect("its row", () -> driver.isInTree("/foo"));
 
         put("foo", "of v3");
         put("/a/b", "of v3");
-        driver.await("the v3 keys", () -> showsCounts(2, 1));
-        driver.delete(member.url() + "/v2/keys/foo");
-        driver.await("v2 points to v3", () -> showsCounts(2, 0) && driver.shows("2 keys in v3"));
+        driver.advance(KEY_COUNT_POLL);
+        driver.expect("the v3 keys", () -> showsCounts(2, 1));
+        cluster.http("DELETE", "/v2/keys/foo", "");
+        driver.advance(KEY_COUNT_POLL);
+        driver.expect("v2 points to v3", () -> showsCounts(2, 0) && driver.shows("2 keys in v3"));
         assertThat(tabs()).hasSize(2);
     }
 
     @Test
-    void eachKeyspaceKeepsItsOpenKeyItsDraftAndItsUndo() {
+    void eachKeyspaceKeepsItsOpenKeyDraftAndUndo() {
         put("/k", "3");
         putV2("/k", "2");
         connectByAddress();
         driver.requireLive(ApiVersion.V3);
         edit("3", "saved in v3");
         driver.click("#save");
-        driver.await("saved", () -> get("/k").equals("saved in v3"));
+        driver.expect("saved", () -> get("/k").equals("saved in v3"));
         driver.switchTo(ApiVersion.V2);
         edit("2", "draft in v2");
 
         driver.switchTo(ApiVersion.V3);
-        driver.await("its open key", () -> driver.value().equals("saved in v3"));
+        driver.expect("its open key", () -> driver.value().equals("saved in v3"));
         run(ChangesTool.UNDO);
-        driver.await("undone", () -> get("/k").equals("3"));
+        driver.expect("undone", () -> get("/k").equals("3"));
 
         driver.switchTo(ApiVersion.V2);
         driver.click("#save");
-        driver.await("the draft", () -> driver.get(member.url() + "/v2/keys/k").contains("draft in v2"));
+        assertThat(cluster.http("GET", "/v2/keys/k", "")).contains("draft in v2");
         assertThat(get("/k")).isEqualTo("3");
     }
 
     @Test
-    void aClusterWithOnlyV2KeysOpensOnV2() {
+    void clusterWithOnlyV2KeysOpensOnV2() {
         putV2("/old", "1");
         connectByAddress();
         driver.requireLive(ApiVersion.V2);
-        driver.await("the counts", () -> showsCounts(0, 1));
+        driver.expect("the counts", () -> showsCounts(0, 1));
         assertThat(menuItems()).contains("New directory\u2026");
     }
 
     @Test
-    void aClusterOpensOnTheKeyspaceThatItWasLeftOn() throws Throwable {
+    void reopensTheLastUsedKeyspace() throws Throwable {
         put("/k", "3");
         connectByAddress();
         driver.switchTo(ApiVersion.V2);
@@ -86,7 +95,7 @@ abstract class OneTabScenarios extends V3Window {
         driver.requireLive(ApiVersion.V2);
 
         driver.click(".clusters .tab-close-button");
-        driver.await("closed", () -> !driver.hasWorkspace());
+        driver.expect("closed", () -> !driver.hasWorkspace());
         connectByAddress();
         driver.requireLive(ApiVersion.V2);
 
@@ -96,31 +105,32 @@ abstract class OneTabScenarios extends V3Window {
     }
 
     @Test
-    void twoTabsOfAnEarlierReleaseOpenAsOneAndLoseNothing() throws Throwable {
+    void mergesTwoTabsSavedByAnEarlierRelease() throws Throwable {
         put("/three", "3");
         putV2("/two", "2");
         openPage(ApiVersion.V2);
         String id = driver.workspace().cluster().session().clusterId().orElseThrow();
         restart(() -> Files.writeString(
-                folder.resolve("settings.json"), """
+                home.resolve("settings.json"), """
                 {"version":1,
                  "tabs":[{"cluster":"ID","paths":["/two"],"shown":"/two"},
                          {"cluster":"ID-v3","paths":["/three"],"shown":"/three"}],
                  "bookmarks":[{"cluster":"ID","paths":[],"watched":["/two"]}],
                  "open":[{"name":"Orders","api":"v2","addresses":"URL"},{"name":"Orders","api":"v3","addresses":"URL"}]}
-                """.replace("ID", id).replace("URL", member.url())));
+                """.replace("ID", id).replace("URL", cluster.url())));
 
         driver.requireLive(ApiVersion.V3);
-        driver.await("the open v3 key", () -> driver.value().equals("3"));
-        driver.await(
+        driver.expect("the open v3 key", () -> driver.value().equals("3"));
+        driver.expect(
                 "v2 is watched in the background",
                 () -> wiring.window().clusters().size() == 2
                         && wiring.window().clusters().getLast().editor().stateProperty().get().shown().stream()
                                 .anyMatch(node -> !node.isDirectory()));
         putV2("/two", "changed");
+        driver.advance(Duration.ofSeconds(1));
         driver.click("#notice");
         driver.requireLive(ApiVersion.V2);
-        driver.await("the open v2 key", () -> driver.value().equals("changed"));
+        driver.expect("the open v2 key", () -> driver.value().equals("changed"));
         assertThat(tabs()).containsExactly("Home", "Orders");
     }
 
@@ -128,24 +138,24 @@ abstract class OneTabScenarios extends V3Window {
     void v3KeysHaveNoV2Concepts() {
         put("/_private", "1");
         connectByAddress();
-        driver.await("its row", () -> driver.isInTree("/_private") && driver.isUsable("#api-v2"));
+        driver.expect("its row", () -> driver.isInTree("/_private") && driver.isUsable("#api-v2"));
         assertThat(menuItems()).contains("Copy to the other API\u2026").doesNotContain("New directory\u2026");
         assertNoV2Words();
         driver.reveal("/_private");
-        driver.await("its value", () -> driver.value().equals("1"));
+        driver.expect("its value", () -> driver.value().equals("1"));
         run(EventsTool.OPEN);
         run(AppCommand.WRITE);
-        driver.await("the dialog", () -> driver.shows("Mod revision equals"));
+        driver.expect("the dialog", () -> driver.shows("Mod revision equals"));
         assertNoV2Words();
     }
 
     @Test
-    void aRecursiveDeleteWithConditionsIsPreviewedAndKeepsLaterKeys() {
+    void recursiveDeleteInTheWriteDialogKeepsKeysCreatedAfterThePreview() {
         put("/d/previewed", "1");
         connectByAddress();
-        driver.await("its row", () -> driver.isInTree("/d"));
+        driver.expect("its row", () -> driver.isInTree("/d"));
         run(AppCommand.WRITE);
-        driver.await("the dialog", () -> driver.isUsable("#write-method"));
+        driver.expect("the dialog", () -> driver.isUsable("#write-method"));
         FxExtension.onFx(() -> {
             driver.robot().lookup("#write-method").queryComboBox().setValue(WriteForm.Method.DELETE);
             driver.robot().lookup("#write-key").queryTextInputControl().setText("/d");
@@ -153,14 +163,26 @@ abstract class OneTabScenarios extends V3Window {
         });
         driver.click("#write-recursive");
         driver.click("Send");
-        driver.await("the preview", () -> driver.shows("Delete 1 key"));
+        driver.expect("the preview", () -> driver.shows("Delete 1 key"));
 
         put("/d/later", "2");
         driver.click("Delete 1 key");
 
-        driver.await("the report", () -> driver.showsToast("Deleted 1 key. 1 skipped or failed."));
+        driver.expect("the report", () -> driver.showsToast("Deleted 1 key. 1 skipped or failed."));
         driver.reveal("/d/later");
-        driver.await("the later key", () -> driver.value().equals("2"));
+        driver.expect("the later key", () -> driver.value().equals("2"));
+    }
+
+    @Test
+    void v2TabFallsBackToV3WhenV2IsDisabled() throws Exception {
+        cluster = kit.cluster(1, MemberFlags.DEFAULT.withoutV2());
+        put("/k", "3");
+        openPage(ApiVersion.V2);
+
+        driver.requireLive(ApiVersion.V3);
+        driver.expect("the key", () -> driver.isInTree("/k"));
+        assertThat(driver.count("#api-v2")).isZero();
+        assertThat(menuItems()).doesNotContain("Copy to the other API\u2026");
     }
 
     private void assertNoV2Words() {
@@ -180,14 +202,14 @@ abstract class OneTabScenarios extends V3Window {
                 .interact(() -> driver.robot()
                         .lookup("#address")
                         .queryTextInputControl()
-                        .setText(member.url()));
+                        .setText(cluster.url()));
         driver.click("#connect");
-        driver.await("the tab", ProcessDriver.START, driver::hasWorkspace);
+        driver.expect("the tab", driver::hasWorkspace);
     }
 
     private void edit(String value, String draft) {
         driver.reveal("/k");
-        driver.await("the value", () -> driver.value().equals(value));
+        driver.expect("the value", () -> driver.value().equals(value));
         driver.click("#edit");
         driver.robot().interact(() -> driver.workspace().editor().type(Bytes.of(draft)));
     }
@@ -197,7 +219,7 @@ abstract class OneTabScenarios extends V3Window {
     }
 
     private void putV2(String key, String value) {
-        driver.put(member.url() + "/v2/keys" + key, value);
+        cluster.http("PUT", "/v2/keys" + key, "value=" + URLEncoder.encode(value, StandardCharsets.UTF_8));
     }
 
     private boolean showsCounts(int v3, int v2) {
@@ -210,7 +232,7 @@ abstract class OneTabScenarios extends V3Window {
                 .toList());
     }
 
-    final List<String> menuItems() {
+    private List<String> menuItems() {
         return FxExtension.onFx(() -> driver.menuItems().stream()
                 .filter(MenuItem::isVisible)
                 .map(MenuItem::getText)

@@ -8,130 +8,119 @@ import io.e3fx.app.fx.FxExtension;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.search.SearchTool;
 import io.e3fx.app.session.ConnectionWriteRule;
-import io.e3fx.files.Folders;
 import io.e3fx.launcher.client.Key;
+import io.e3fx.launcher.client.Lease;
 import io.e3fx.snapshot.SnapshotIndex;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
-import java.util.stream.Stream;
 import javafx.scene.input.KeyCode;
-import javafx.stage.Stage;
 import org.junit.jupiter.api.Test;
-import org.testfx.framework.junit5.Start;
 
-/** A backup of the real etcd, opened in the app. */
-class SnapshotTabIT extends V3Window {
+/** A snapshot file, opened in the app. */
+class SnapshotWindowTest extends KitWindow {
 
     /** {@code /app/} and the bytes ff and 00, in base64. */
     private static final String BINARY_KEY = "L2FwcC//AA==";
 
-    @Start
-    void start(Stage stage) throws IOException {
-        open(stage);
-    }
-
-    @Override
-    OneMember member(Path folder) throws IOException {
-        return OneMember.ofEtcdWithoutV2(folder);
-    }
+    private static final int CHECKSUM_BYTES = 32;
 
     @Test
-    void aDeletedAndCompactedPrefixIsRestoredFromABackupAndUndone() throws Exception {
+    void restoresACompactedPrefixFromASnapshotAndUndoesIt() throws Exception {
         put("/app/config", "first");
         put("/app/config", "second");
         ask("put", "{\"key\":\"" + BINARY_KEY + "\",\"value\":\"/wA=\"}");
-        String kept = grant();
-        String revoked = grant();
-        etcdctl("put", "/app/kept", "v", "--lease=" + kept);
-        etcdctl("put", "/app/revoked", "v", "--lease=" + revoked);
+        long kept = cluster.grantLease(Duration.ofHours(1));
+        long revoked = cluster.grantLease(Duration.ofHours(1));
+        cluster.put("/app/kept", "v", kept);
+        cluster.put("/app/revoked", "v", revoked);
         put("/other", "old");
-        etcdctl("user", "add", "alice:secret");
-        Path backup = folder.resolve("backup.db");
-        etcdctl("snapshot", "save", backup.toString());
+        cluster.addUser("alice");
+        Path backup = home.resolve("backup.db");
+        KitSnapshots.save(cluster, backup);
         byte[] saved = Files.readAllBytes(backup);
-        etcdctl("del", "/app/", "--prefix");
-        etcdctl("lease", "revoke", revoked);
+        cluster.deletePrefix("/app/");
+        cluster.expireLease(revoked);
         put("/other", "new");
-        etcdctl("compact", "9", "--physical");
+        cluster.compact(9);
         connect();
 
         openSnapshot(backup);
         assertThat(driver.showsPartly("Revision 7 \u00b7 never compacted")).isTrue();
         assertThat(driver.showsPartly("5 keys")).isTrue();
-        browse(kept);
+        browse(Lease.name(kept));
         compareWithTheCluster();
 
         driver.reveal("/app");
-        driver.await(
+        driver.expect(
                 "the selection", () -> driver.workspace().keys().selectedKeys().equals(List.of(Key.of("/app"))));
         driver.click("#snapshot-restoreKeys");
-        driver.await(
+        driver.expect(
                 "the preview",
                 () -> driver.shows("4 new.") && driver.showsPartly("1 key has a lease that was not found"));
         assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
         driver.click("#dialog-action");
-        driver.await("the restore", () -> driver.showsToast("Restore /app"));
-        assertThat(etcdctl("get", "/app/config", "--print-value-only")).isEqualTo("second\n");
+        driver.expect("the restore", () -> driver.showsToast("Restore /app"));
+        assertThat(get("/app/config")).isEqualTo("second");
         assertThat(ask("range", "{\"key\":\"" + BINARY_KEY + "\"}")).contains("\"/wA=\"");
-        assertThat(etcdctl("lease", "timetolive", kept, "--keys")).contains("/app/kept");
-        assertThat(etcdctl("get", "/app/revoked", "-w", "json")).contains("\"lease\":");
-        assertThat(etcdctl("get", "/other", "--print-value-only")).isEqualTo("new\n");
+        assertThat(cluster.entry("/app/kept").orElseThrow().lease()).isEqualTo(kept);
+        assertThat(cluster.entry("/app/revoked").orElseThrow().lease()).isNotZero();
+        assertThat(get("/other")).isEqualTo("new");
 
         driver.choose(ChangesTool.UNDO);
-        driver.await("the undo", () -> driver.showsToast("Undone: Restore /app"));
-        assertThat(etcdctl("get", "/app/", "--prefix")).isEmpty();
+        driver.expect("the undo", () -> driver.showsToast("Undone: Restore /app"));
+        assertThat(cluster.entries()).containsExactly(cluster.entry("/other").orElseThrow());
         assertThat(backup).hasBinaryContent(saved);
     }
 
     @Test
-    void unusableFilesAreExplainedAndADataDirectoryOpensWithAWarning() throws Exception {
+    void explainsUnusableFilesAndOpensADataDirectoryWithAWarning() throws Exception {
         put("/k", "v");
-        Path backup = folder.resolve("backup.db");
-        etcdctl("snapshot", "save", backup.toString());
+        Path backup = home.resolve("backup.db");
+        KitSnapshots.save(cluster, backup);
         byte[] saved = Files.readAllBytes(backup);
-        expectError(Files.write(folder.resolve("cut.db"), Arrays.copyOf(saved, 3 * 4096)), "is truncated");
-        expectError(Files.writeString(folder.resolve("text"), "text\n".repeat(5000)), "not an etcd snapshot");
-        expectError(folder, "no readable member/snap/db");
-        member.close();
+        expectError(Files.write(home.resolve("cut.db"), Arrays.copyOf(saved, 3 * 4096)), "is truncated");
+        expectError(Files.writeString(home.resolve("text"), "text\n".repeat(5000)), "not an etcd snapshot");
+        expectError(home, "no readable member/snap/db");
 
-        Path data = folder.resolve("member/data");
-        Folders.delete(data.resolve("member/wal"));
+        Path data = home.resolve("data");
+        Files.write(
+                Files.createDirectories(data.resolve("member/snap")).resolve("db"),
+                Arrays.copyOf(saved, saved.length - CHECKSUM_BYTES));
         openSnapshot(data);
         assertThat(driver.shows("This file has no SHA-256 checksum")).isTrue();
         assertThat(driver.showsPartly("the latest writes may be missing")).isTrue();
         driver.click("#snapshot-localCopy");
-        driver.await("the dialog", () -> driver.isUsable("#new-cluster-from"));
+        driver.expect("the dialog", () -> driver.isUsable("#new-cluster-from"));
         assertThat(driver.robot()
                         .lookup("#new-cluster-from")
                         .queryTextInputControl()
                         .getText())
                 .isEqualTo(data.toString());
-        driver.await("the warning", () -> driver.shows("Start anyway"));
+        driver.expect("the warning", () -> driver.shows("Start anyway"));
         assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
         closeDialog();
 
         driver.reveal("/k");
-        driver.await("the value", () -> driver.value().equals("v"));
+        driver.expect("the value", () -> driver.value().equals("v"));
         SnapshotIndex index = driver.workspace().cluster().session().snapshot().orElseThrow();
-        driver.await("the tab is closed", () -> {
-            if (driver.hasWorkspace()) {
-                driver.menuItem(AppCommand.CLOSE_TAB).fire();
-            }
-            return !driver.hasWorkspace();
-        });
-        driver.await(
+        driver.choose(AppCommand.CLOSE_TAB);
+        assertThat(driver.hasWorkspace()).as("only the key's tab is closed").isTrue();
+        driver.choose(AppCommand.CLOSE_TAB);
+        assertThat(driver.hasWorkspace()).isFalse();
+        driver.expect(
                 "the file is closed",
                 () -> catchThrowable(() -> index.read(index.changesFrom(1).getFirst())) instanceof IOException);
     }
 
     private void browse(String lease) throws Exception {
         driver.reveal("/app/config");
-        driver.await("the history", () -> driver.value().equals("second") && driver.shows("first"));
+        driver.expect("the history", () -> driver.value().equals("second") && driver.shows("first"));
         driver.reveal("/app/kept");
-        driver.await("the stored TTL", () -> driver.shows("1 h (as stored)") && driver.isUsable("#lease"));
+        driver.expect("the stored TTL", () -> driver.shows("1 h (as stored)") && driver.isUsable("#lease"));
         assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
         assertThat(List.of(
                         "#page-cluster",
@@ -150,49 +139,40 @@ class SnapshotTabIT extends V3Window {
         assertThat(rule.allowsWrites()).isFalse();
 
         driver.open("leases");
-        driver.await("the leases", () -> driver.shows("2 shown") && driver.showsPartly(lease));
+        driver.expect("the leases", () -> driver.shows("2 shown") && driver.showsPartly(lease));
         assertThat(driver.shows("Time left")).isFalse();
         driver.open("access");
-        driver.await("the user", () -> driver.showsPartly("alice"));
+        driver.expect("the user", () -> driver.showsPartly("alice"));
         driver.choose(SearchTool.OPEN);
         driver.type("revo");
         driver.press(KeyCode.ENTER);
-        driver.await("the hit", () -> driver.showsPartly("/app/revoked"));
+        driver.expect("the hit", () -> driver.showsPartly("/app/revoked"));
         driver.reveal(Key.ROOT);
-        driver.await(
+        driver.expect(
                 "the root", () -> driver.workspace().cluster().chosenDirectory().isRoot());
     }
 
     private void compareWithTheCluster() {
         driver.click("#snapshot-compareWith");
         driver.click("#dialog-action");
-        driver.await("the differences", () -> driver.shows("1 changed, 4 only here."));
+        driver.expect("the differences", () -> driver.shows("1 changed, 4 only here."));
         assertThat(driver.isUsable("#dialog-action")).isFalse();
         closeDialog();
     }
 
     private void openSnapshot(Path file) {
         driver.robot().interact(() -> wiring.window().openSnapshot(file));
-        driver.await("the snapshot", ProcessDriver.START, () -> driver.shows("Snapshot, read-only"));
+        driver.expect("the snapshot", () -> driver.shows("Snapshot, read-only"));
     }
 
     private void expectError(Path file, String cause) {
         driver.robot().interact(() -> wiring.window().openSnapshot(file));
-        driver.await(cause, () -> driver.showsPartly(cause));
+        driver.expect(cause, () -> driver.showsPartly(cause));
         closeDialog();
     }
 
     private void closeDialog() {
         driver.press(KeyCode.ESCAPE);
-        driver.await("the dialog is closed", () -> Screenshots.windows().size() == 1);
-    }
-
-    private String grant() throws IOException, InterruptedException {
-        return etcdctl("lease", "grant", "3600").split(" ", -1)[1];
-    }
-
-    private String etcdctl(String... words) throws IOException, InterruptedException {
-        return Etcdctl.run(Stream.concat(Stream.of("--endpoints=" + member.url()), Stream.of(words))
-                .toList());
+        driver.expect("the dialog is closed", () -> Screenshots.windows().size() == 1);
     }
 }

@@ -1,0 +1,73 @@
+package io.e3fx.app;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.e3fx.app.fx.Texts;
+import io.e3fx.app.page.AppCommand;
+import io.e3fx.app.session.ClusterAccess;
+import io.e3fx.app.session.ConnectionCheck;
+import io.e3fx.app.session.ConnectionFinding;
+import io.e3fx.app.session.KeyAccess;
+import io.e3fx.app.session.Problem;
+import io.e3fx.app.session.ReadResult;
+import io.e3fx.app.session.WriteCaution;
+import io.e3fx.launcher.client.ApiVersion;
+import io.e3fx.launcher.client.Key;
+import io.e3fx.node.v3.Alarm;
+import io.e3fx.testkit.MemberFlags;
+import java.time.Duration;
+import java.util.concurrent.Future;
+import org.junit.jupiter.api.Test;
+
+/** The window on a cluster without quorum or space. */
+class HealthWindowTest extends KitWindow {
+
+    @Test
+    void showsStaleDataReadOnlyUntilQuorumReturns() throws Exception {
+        cluster = kit.cluster(2, MemberFlags.DEFAULT.withoutV2());
+        put("/app/who", "old");
+        cluster.member("m2").kill();
+        ClusterAccess access = access(ApiVersion.V3);
+
+        driver.robot().interact(() -> wiring.window().openRemote(access));
+        KeyAccess keys = driver.workspace().cluster().access();
+        Future<ReadResult> forPlans = kit.clock().submit(() -> keys.read(Key.of("/app/who")));
+        var check = kit.clock().submit(new ConnectionCheck(access, kit.clock(), _ -> {})::run);
+        driver.advance(Duration.ofSeconds(20));
+        assertThat(check.resultNow().failure()).contains(new ConnectionFinding.NoQuorum());
+
+        driver.expect("the mark", () -> driver.showsPartly("at revision 2, and may be stale"));
+        driver.reveal("/app/who");
+        driver.expect("the value", () -> driver.value().equals("old"));
+        driver.robot().interact(() -> driver.workspace().run(AppCommand.DELETE));
+        driver.expect("the denial", () -> driver.showsToast("own data is read-only"));
+        assertThat(forPlans.resultNow())
+                .isInstanceOfSatisfying(
+                        ReadResult.Failed.class,
+                        failed -> assertThat(failed.problem()).isInstanceOf(Problem.NoQuorum.class));
+
+        cluster.member("m2").start();
+        driver.advance(Duration.ofSeconds(3));
+        driver.expect("live", () -> driver.shows("Live"));
+        put("/app/who", "new");
+        put("/other/key", "1");
+        driver.expect("the change", () -> driver.value().equals("new"));
+        driver.reveal("/other/key");
+        driver.expect("a read after that revision", () -> driver.value().equals("1"));
+        assertThat(driver.showsPartly("may be stale")).isFalse();
+    }
+
+    @Test
+    void readOnlyConnectionShowsNospaceButCannotReclaim() throws Exception {
+        open(access(ApiVersion.V3).with(WriteCaution.READ_ONLY));
+        cluster.raiseAlarm(cluster.member("m1"), Alarm.Kind.NOSPACE);
+        driver.advance(Duration.ofSeconds(1));
+        driver.expect("the banner", () -> driver.shows("NOSPACE alarm: writes are rejected"));
+
+        driver.click("#reclaim-space");
+
+        driver.expect("the reason", () -> driver.showsToast(Texts.load().get("problem.readOnly")));
+        assertThat(driver.count("#dialog-action")).isZero();
+        assertThat(cluster.http("POST", "/v3/maintenance/alarm", "{}")).contains("NOSPACE");
+    }
+}

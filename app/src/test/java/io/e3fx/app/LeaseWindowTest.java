@@ -1,0 +1,229 @@
+package io.e3fx.app;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.e3fx.app.changes.ChangesTool;
+import io.e3fx.app.fx.FxExtension;
+import io.e3fx.app.leases.LeasesTool;
+import io.e3fx.app.page.AppCommand;
+import io.e3fx.app.search.Hit;
+import io.e3fx.app.search.SearchTool;
+import io.e3fx.app.session.WriteCaution;
+import io.e3fx.launcher.client.ApiVersion;
+import io.e3fx.launcher.client.Lease;
+import java.time.Duration;
+import java.util.List;
+import javafx.scene.control.Labeled;
+import javafx.scene.control.TableView;
+import javafx.scene.input.KeyCode;
+import org.junit.jupiter.api.Test;
+
+/** Leases and TTLs in the window. */
+class LeaseWindowTest extends KitWindow {
+
+    private static final Duration LEASE_POLL = Duration.ofSeconds(5);
+
+    @Test
+    void keepAliveRenewsALeaseUntilItIsStopped() {
+        connect();
+        driver.robot().interact(() -> driver.workspace().run(AppCommand.NEW_KEY));
+        driver.expect("the dialog", () -> driver.hasFocus("#new-path"));
+        driver.type("session/one");
+        driver.tabTo("#new-value");
+        driver.type("held");
+        driver.tabTo("#new-ttl");
+        Duration ttl = Duration.ofSeconds(30);
+        driver.type(Long.toString(ttl.toSeconds()));
+        driver.press(KeyCode.SHORTCUT, KeyCode.ENTER);
+        driver.expect("the TTL", () -> timeLeft().matches("\\d+ s"));
+        String first = timeLeft();
+        driver.advance(Duration.ofSeconds(1));
+        driver.expect("the countdown", () -> !timeLeft().equals(first));
+
+        driver.click("#lease");
+        driver.expect("the lease with its key", () -> leaseKeys().equals(List.of("/session/one")));
+        driver.click("#leases-keep");
+        driver.expect("the mark", () -> driver.count("#page-leases .rail-badge") == 1);
+        driver.advance(ttl.plusSeconds(1));
+        assertThat(driver.isInTree("/session/one")).isTrue();
+        assertThat(get("/session/one")).isEqualTo("held");
+        driver.open("keys");
+        assertThat(timeLeft()).isNotEqualTo("Expired");
+        driver.advance(Duration.ofSeconds(1));
+        driver.expect("the renewed TTL", () -> timeLeft().matches("\\d+ s"));
+        assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
+        driver.open("leases");
+        driver.click("#leases-keep");
+        driver.advance(ttl);
+        driver.expect("the expiry", () -> !driver.isInTree("/session"));
+        driver.advance(LEASE_POLL);
+        driver.expect("and the pane", () -> driver.shows("No leases"));
+    }
+
+    @Test
+    void extendsAndRemovesTheTtlOfAnExpiringV3Key() {
+        for (int ttl : List.of(900, 300)) {
+            cluster.put("/session/" + ttl, "held", cluster.grantLease(Duration.ofSeconds(ttl)));
+        }
+        put("/stays", "1");
+        connect();
+        extendThenRemoveTtl(() -> {
+            driver.expect("the warning", () -> driver.showsPartly("is attached to lease"));
+            assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
+            driver.click("#dialog-action");
+        });
+    }
+
+    @Test
+    void extendsAndRemovesTheTtlOfAnExpiringV2Key() {
+        cluster.http("PUT", "/v2/keys/session/900", "value=1&ttl=900");
+        cluster.http("PUT", "/v2/keys/session/300", "value=1&ttl=300");
+        openPage(ApiVersion.V2);
+        extendThenRemoveTtl(() -> {});
+    }
+
+    @Test
+    void confirmsBeforeAnExtensionDetachesAKeyFromItsLease() {
+        long lease = cluster.grantLease(Duration.ofSeconds(600));
+        cluster.put("/session/one", "held", lease);
+        connect();
+        driver.reveal("/session/one");
+        driver.expect("its lease", () -> driver.isUsable("#lease"));
+        driver.click("#ttl-more-60");
+        driver.expect("the warning", () -> driver.showsPartly("is attached to lease"));
+        assertThat(cluster.entry("/session/one").orElseThrow().lease()).isEqualTo(lease);
+        driver.click("#dialog-action");
+        assertThat(cluster.entry("/session/one").orElseThrow().lease()).isNotIn(0L, lease);
+    }
+
+    @Test
+    void readsTheTtlOfAKeyFromAWatchEvent() {
+        long lease = cluster.grantLease(Duration.ofSeconds(9000));
+        put("/session/one", "1");
+        connect();
+        driver.reveal("/session/one");
+        driver.expect("no lease yet", () -> timeLeft().equals("No expiry"));
+        cluster.put("/session/one", "held", lease);
+        driver.expect("in the details", () -> timeLeft().startsWith("2") && driver.isUsable("#ttl-more-60"));
+        driver.expect("in the tree", () -> driver.count(".ttl") > 0);
+        put("/session/one", "2");
+        driver.expect("detached", () -> timeLeft().equals("No expiry") && driver.count(".ttl") == 0);
+    }
+
+    @Test
+    void revokeConfirmsAgainWhenTheAttachedKeysChange() {
+        open(access(ApiVersion.V3).with(WriteCaution.PRODUCTION));
+        driver.robot().interact(() -> driver.workspace().run(LeasesTool.OPEN));
+        driver.click("#leases-time");
+        driver.type("5 min");
+        driver.press(KeyCode.ENTER);
+        driver.expect("granted", () -> driver.isUsable("#leases-revoke"));
+        String id = FxExtension.onFx(
+                () -> leases().getSelectionModel().getSelectedItem().name());
+        putOn(id, "/session/one");
+        driver.advance(LEASE_POLL);
+        driver.expect("its key", () -> leaseKeys().equals(List.of("/session/one")));
+        driver.click("#leases-keys .list-cell:filled");
+        driver.expect("it is shown in the tree", () -> driver.value().equals("held"));
+        driver.click("#edit");
+        driver.press(KeyCode.SHORTCUT, KeyCode.A);
+        driver.type("other");
+        driver.click("#save");
+        driver.expect(
+                "saved", () -> driver.isUsable("#edit") && get("/session/one").equals("other"));
+        driver.robot().interact(() -> driver.workspace().run(ChangesTool.UNDO));
+        driver.expect("undone", () -> get("/session/one").equals("held"));
+        driver.open("leases");
+        assertThat(leaseKeys()).as("on its lease all the while").containsExactly("/session/one");
+        driver.click("#leases-revoke");
+        driver.expect("the confirmation", () -> driver.showsPartly("Revoke and delete 1 key"));
+        assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
+        putOn(id, "/session/two");
+        driver.click("#dialog-action");
+        driver.expect("another confirmation", () -> driver.showsPartly("Revoke and delete 2 keys"));
+        assertThat(get("/session/one")).isEqualTo("held");
+        driver.click("#dialog-action");
+        driver.expect("the production safeguard", () -> driver.hasFocus("#production-word"));
+        driver.type("production");
+        driver.press(KeyCode.ENTER);
+        driver.expect("they leave the tree", () -> !driver.isInTree("/session"));
+        assertThat(get("/session/one") + get("/session/two")).isEmpty();
+    }
+
+    @Test
+    void attachesKeysToAnExistingLease() {
+        put("/session/old", "held");
+        connect();
+        driver.robot().interact(() -> driver.workspace().run(LeasesTool.OPEN));
+        driver.click("#leases-time");
+        driver.type("5 min");
+        driver.press(KeyCode.ENTER);
+        driver.expect("granted", () -> driver.isUsable("#leases-revoke"));
+        String id = FxExtension.onFx(
+                () -> leases().getSelectionModel().getSelectedItem().name());
+        driver.robot().interact(() -> driver.workspace().run(AppCommand.NEW_KEY));
+        driver.expect("the dialog", () -> driver.hasFocus("#new-path"));
+        driver.type("session/new");
+        driver.tabTo("#new-ttl");
+        driver.type(id);
+        driver.press(KeyCode.SHORTCUT, KeyCode.ENTER);
+        driver.expect("the dialog is closed", () -> driver.count("#new-path") == 0);
+        driver.open("leases");
+        driver.advance(LEASE_POLL);
+        driver.expect("the new key is attached", () -> leaseKeys().equals(List.of("/session/new")));
+
+        driver.reveal("/session/old");
+        driver.expect("the other key", () -> driver.value().equals("held"));
+        driver.click("#ttl-typed");
+        driver.type(id);
+        driver.press(KeyCode.ENTER);
+        driver.expect("the TTL", () -> timeLeft().matches("\\d+ min.*"));
+        driver.open("leases");
+        driver.advance(LEASE_POLL);
+        driver.expect("both keys are attached", () -> leaseKeys().equals(List.of("/session/new", "/session/old")));
+    }
+
+    /** Needs {@code /session/900} and {@code /session/300}, whose names are their TTLs. */
+    private void extendThenRemoveTtl(Runnable confirm) {
+        driver.robot().interact(() -> driver.workspace().run(SearchTool.ENDING));
+        driver.expect("the next expiry first", () -> expiringKeys().equals(List.of("/session/300", "/session/900")));
+        assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
+        driver.robot().clickOn(driver.label("/session/300"));
+        driver.click("#search-extend");
+        confirm.run();
+        driver.expect("it has an hour more", () -> expiringKeys().equals(List.of("/session/900", "/session/300")));
+        driver.click("#search-keep");
+        confirm.run();
+        driver.expect("no expiry", () -> expiringKeys().equals(List.of("/session/900")));
+        driver.expect("nor in the details", () -> timeLeft().equals("No expiry"));
+        assertThat(FxExtension.onFx(() -> driver.isUsable("#ttl-more-60"))).isFalse();
+    }
+
+    private List<String> expiringKeys() {
+        return FxExtension.onFx(() -> driver.robot().lookup("#search-table").<Hit>queryTableView().getItems().stream()
+                .map(hit -> hit.key().toString())
+                .toList());
+    }
+
+    private void putOn(String lease, String key) {
+        cluster.put(key, "held", Long.parseUnsignedLong(lease, 16));
+    }
+
+    private String timeLeft() {
+        return FxExtension.onFx(() -> driver.robot()
+                .lookup("#ttl")
+                .tryQueryAs(Labeled.class)
+                .map(Labeled::getText)
+                .orElse(""));
+    }
+
+    private TableView<Lease> leases() {
+        return driver.robot().lookup("#leases-table").queryTableView();
+    }
+
+    private List<String> leaseKeys() {
+        return FxExtension.onFx(() -> driver.robot().lookup("#leases-keys").queryListView().getItems().stream()
+                .map(Object::toString)
+                .toList());
+    }
+}

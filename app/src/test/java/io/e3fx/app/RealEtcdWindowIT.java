@@ -1,0 +1,251 @@
+package io.e3fx.app;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.e3fx.app.fx.FxExtension;
+import io.e3fx.app.members.MaintenanceTool;
+import io.e3fx.app.page.AppCommand;
+import io.e3fx.app.session.ClusterAccess;
+import io.e3fx.app.shell.Settings;
+import io.e3fx.launcher.client.ApiVersion;
+import io.e3fx.launcher.client.Bytes;
+import io.e3fx.launcher.client.Endpoint;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import javafx.scene.control.TextField;
+import javafx.scene.input.KeyCode;
+import javafx.stage.Stage;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+import org.testfx.api.FxRobot;
+
+/** The window against real etcd: a smoke test, and what depends on its database file. Other scenarios use {@link KitWindow}. */
+@Tag("long")
+@ExtendWith(FxExtension.class)
+class RealEtcdWindowIT {
+
+    private static final String VALUE = "x".repeat(2_100);
+    private static final String ALARM = "NOSPACE alarm: writes are rejected";
+
+    @TempDir
+    static Path sharedFolder;
+
+    private static OneMember shared;
+
+    @TempDir
+    Path home;
+
+    private OneMember member = shared;
+    private Wiring wiring;
+    private ProcessDriver driver;
+
+    @BeforeAll
+    static void startEtcd() throws IOException, InterruptedException {
+        shared = OneMember.ofEtcdWithoutV2(sharedFolder);
+        shared.awaitServing();
+    }
+
+    @AfterAll
+    static void stopEtcd() {
+        shared.close();
+    }
+
+    @BeforeEach
+    void startApp(FxRobot robot) {
+        robot.interact(() -> {
+            Stage stage = new Stage();
+            stage.setX(0);
+            stage.setY(0);
+            wiring = new Wiring(stage, Optional.of(home), Settings.defaults());
+            wiring.window().show();
+        });
+        driver = new ProcessDriver(robot, wiring);
+    }
+
+    @AfterEach
+    void quitApp() throws InterruptedException {
+        if (!member.equals(shared)) {
+            member.close();
+        }
+        driver.close();
+    }
+
+    @Test
+    void connectsEditsResolvesAConflictAndUndoesADelete() throws Exception {
+        put("/app/greeting", "hello");
+        put("plain", "no slash");
+        driver.click("#address");
+        driver.type(member.url());
+        driver.click("#connect");
+        driver.await("the cluster is shown", ProcessDriver.START, driver::hasWorkspace);
+        driver.await("live", ProcessDriver.START, () -> driver.shows("Live"));
+        driver.await("a leader", () -> driver.count(".member-chip.leader") == 1);
+        driver.await("the directory", () -> driver.shows("/app"));
+        driver.reveal("/app/greeting");
+        driver.await("the value", () -> driver.value().equals("hello"));
+
+        driver.click("#edit");
+        driver.press(KeyCode.SHORTCUT, KeyCode.A);
+        driver.type("mine");
+        put("/app/greeting", "theirs");
+        driver.await("the banner", () -> driver.showsPartly("Modified by another client"));
+        driver.click("#save");
+        driver.await("the conflict", () -> driver.showsPartly("Not saved: modified by another client"));
+        assertThat(get("/app/greeting")).isEqualTo("theirs");
+        driver.robot().clickOn("Keep mine");
+        driver.click("#save");
+        driver.awaitCluster("mine", () -> get("/app/greeting").equals("mine"));
+
+        driver.click("#delete");
+        driver.click("#dialog-action");
+        driver.awaitCluster("it is gone", () -> get("/app/greeting").isEmpty());
+        driver.await("its directory, too", () -> !driver.isInTree("/app"));
+        driver.click("#toast-action");
+        driver.awaitCluster("the restored key", () -> get("/app/greeting").equals("mine"));
+        assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
+    }
+
+    @Test
+    void savesASnapshotThatEtcdctlAndTheAppCanRead() throws Exception {
+        put("/saved", "in the snapshot");
+        Path file = home.resolve("snapshot.db");
+        connect();
+        driver.choose(MaintenanceTool.OPEN);
+        driver.click("#maintenance-SNAPSHOT");
+        driver.await("the dialog", () -> driver.hasFocus("#maintenance-typed"));
+        driver.press(KeyCode.SHORTCUT, KeyCode.A);
+        driver.type(file.toString());
+        driver.press(KeyCode.ENTER);
+        driver.await("the report", () -> driver.showsPartly("Saved: "));
+
+        etcdctl("snapshot", "status", file.toString());
+        openSnapshot(file);
+        driver.reveal("/saved");
+        driver.await("the value", () -> driver.value().equals("in the snapshot"));
+    }
+
+    @Test
+    void opensACopiedDataDirectory() throws Exception {
+        put("/stored", "on disk");
+        // A snapshot makes etcd commit its pending batch.
+        etcdctl("snapshot", "save", home.resolve("unused.db").toString());
+        Path data = home.resolve("data");
+        Files.copy(
+                sharedFolder.resolve("data/member/snap/db"),
+                Files.createDirectories(data.resolve("member/snap")).resolve("db"));
+
+        openSnapshot(data);
+
+        assertThat(driver.shows("This file has no SHA-256 checksum")).isTrue();
+        driver.reveal("/stored");
+        driver.await("the value", () -> driver.value().equals("on disk"));
+    }
+
+    @Test
+    void reclaimingSpaceClearsNospaceOnceTheKeysFit() throws Exception {
+        member = OneMember.ofEtcdWithoutV2(
+                home.resolve("small"), "--quota-backend-bytes=140000", "--backend-batch-limit=1");
+        member.awaitServing();
+        put("/kept", "yes");
+        connect();
+        driver.open("overview");
+        driver.await("the quota is read", ProcessDriver.START, () -> driver.shows("Healthy"));
+        driver.open("keys");
+        fill();
+        driver.await("the status line", () -> driver.shows("Live \u00b7 " + ALARM));
+        assertThat(driver.count("#health-banners .banner")).isEqualTo(1);
+
+        reclaim();
+        driver.await("it stops", ProcessDriver.START, () -> driver.showsPartly("Still over quota"));
+        assertThat(etcdctl("alarm", "list")).contains("NOSPACE");
+
+        etcdctl("del", "--prefix", "/big/");
+        long deleted = revision();
+        driver.await(
+                "the delete is polled",
+                () -> driver.workspace()
+                                .members()
+                                .clusterProperty()
+                                .get()
+                                .etcdIndex()
+                                .orElse(0)
+                        >= deleted);
+        driver.robot().interact(() -> driver.workspace().run(AppCommand.PRODUCTION));
+        reclaim();
+        driver.await("the production safeguard", () -> driver.isUsable("#production-word"));
+        assertThat(etcdctl("alarm", "list")).contains("NOSPACE");
+        driver.robot()
+                .interact(() -> driver.robot()
+                        .lookup("#production-word")
+                        .queryAs(TextField.class)
+                        .setText("production"));
+        driver.click("#dialog-action");
+
+        driver.await("it is disarmed", ProcessDriver.START, () -> driver.showsPartly("NOSPACE is disarmed."));
+        driver.await("the banner goes", () -> driver.shows("Live") && !driver.shows(ALARM));
+        assertThat(etcdctl("alarm", "list")).isBlank();
+        etcdctl("put", "/new", "accepted");
+        assertThat(etcdctl("get", "/kept", "--print-value-only")).isEqualToIgnoringNewLines("yes");
+    }
+
+    /** Two such values overflow a page, so the transaction passes the quota check and exceeds the quota even when defragmented. */
+    private void fill() {
+        String puts = IntStream.range(0, 40)
+                .mapToObj(i -> "{\"request_put\":{\"key\":\"%s\",\"value\":\"%s\"}}"
+                        .formatted(
+                                Bytes.of("/big/" + i).base64(), Bytes.of(VALUE).base64()))
+                .collect(Collectors.joining(","));
+        assertThat(ProcessDriver.curl(member.url() + "/v3/kv/txn", "-d", "{\"success\":[" + puts + "]}"))
+                .contains("succeeded");
+        assertThat(ProcessDriver.curl(member.url() + "/v3/kv/put", "-d", "{\"key\":\"YQ==\"}"))
+                .contains("space exceeded");
+        driver.await("the banner", () -> driver.shows(ALARM));
+    }
+
+    private void reclaim() {
+        driver.click("#reclaim-space");
+        driver.await("what is lost", () -> driver.showsPartly("all deleted keys are lost permanently"));
+        driver.click("#dialog-action");
+    }
+
+    private void connect() {
+        ClusterAccess access =
+                ClusterAccess.of(Endpoint.parseList(member.url())).with(ApiVersion.V3);
+        driver.robot().interact(() -> wiring.window().openRemote(access));
+        driver.requireLive(ApiVersion.V3);
+    }
+
+    private void openSnapshot(Path file) {
+        driver.robot().interact(() -> wiring.window().openSnapshot(file));
+        driver.await("the snapshot", ProcessDriver.START, () -> driver.shows("Snapshot, read-only"));
+    }
+
+    private void put(String key, String value) {
+        new V3Curl(member.url(), List.of()).put(key, value);
+    }
+
+    private String get(String key) {
+        return new V3Curl(member.url(), List.of()).get(key);
+    }
+
+    private long revision() throws Exception {
+        return Long.parseLong(etcdctl("get", "/kept", "-w", "json").replaceAll("(?s).*?\"revision\":(\\d+).*", "$1"));
+    }
+
+    private String etcdctl(String... arguments) throws Exception {
+        return Etcdctl.run(Stream.concat(Stream.of("--endpoints=" + member.url()), Stream.of(arguments))
+                .toList());
+    }
+}

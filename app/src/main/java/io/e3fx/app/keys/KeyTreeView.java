@@ -70,7 +70,7 @@ public final class KeyTreeView extends BorderPane implements AutoCloseable {
 
     /** Lets keys be dragged in the tree, and files into it. */
     public void setDrops(TreeDrops drops) {
-        drag = Optional.of(new TreeDrag(model, drops, list::lineAt, this::markTarget, list::scrollBy));
+        drag = Optional.of(new TreeDrag(model, drops, clock, list::lineAt, this::markTarget, list::scrollBy));
         drag.get().install(list);
     }
 

@@ -1,10 +1,12 @@
 package io.e3fx.app.keys;
 
 import io.e3fx.launcher.client.Key;
+import io.e3fx.launcher.client.Scheduler;
 import java.io.File;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.DoubleFunction;
 import java.util.stream.Collectors;
@@ -28,7 +30,7 @@ import javafx.util.Duration;
 final class TreeDrag {
 
     /** A drag begins so much later at most, while the dragged keys are read; longer would feel stuck. */
-    private static final Duration PATIENCE = Duration.millis(250);
+    private static final long PATIENCE_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
     private static final Duration SPRING = Duration.millis(700);
     private static final Duration SCROLL_TICK = Duration.millis(50);
@@ -39,7 +41,7 @@ final class TreeDrag {
     private final TreeDrops drops;
     private final DoubleFunction<TreeLine> lineAt;
     private final Consumer<Optional<Key>> mark;
-    private final PauseTransition patience = new PauseTransition(PATIENCE);
+    private final Scheduler clock;
     private final PauseTransition spring = new PauseTransition(SPRING);
     private final Timeline scrolling;
     private Optional<List<Key>> dragged = Optional.empty();
@@ -47,6 +49,7 @@ final class TreeDrag {
     private Optional<Key> pressed = Optional.empty();
     private boolean isPrimary;
     private boolean isPrepared;
+    private long holdUntilNanos;
     private Optional<Key> over = Optional.empty();
     private double step;
 
@@ -60,11 +63,14 @@ final class TreeDrag {
     TreeDrag(
             KeyTreeViewModel model,
             TreeDrops drops,
+            Scheduler clock,
             DoubleFunction<TreeLine> lineAt,
             Consumer<Optional<Key>> mark,
             Consumer<Double> scroll) {
         this.model = model;
         this.drops = drops;
+        this.clock = clock;
+        holdUntilNanos = clock.nanoTime();
         this.lineAt = lineAt;
         this.mark = mark;
         scrolling = new Timeline(new KeyFrame(SCROLL_TICK, _ -> scroll.accept(step)));
@@ -135,9 +141,9 @@ final class TreeDrag {
         if (!isPrepared && !keys.isEmpty()) {
             isPrepared = true;
             drops.prepareFiles(keys);
-            patience.playFromStart();
+            holdUntilNanos = clock.nanoTime() + PATIENCE_NANOS;
         }
-        if (drops.isPreparingFiles() && patience.getStatus() == Animation.Status.RUNNING) {
+        if (drops.isPreparingFiles() && clock.nanoTime() - holdUntilNanos < 0) {
             move.setDragDetect(false);
         }
     }

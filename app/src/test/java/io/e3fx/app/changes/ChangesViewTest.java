@@ -8,15 +8,15 @@ import io.e3fx.app.fx.Background;
 import io.e3fx.app.fx.FxExtension;
 import io.e3fx.app.fx.FxMailbox;
 import io.e3fx.app.fx.Texts;
-import io.e3fx.app.session.FakeKeys;
+import io.e3fx.app.session.KitKeys;
 import io.e3fx.app.session.ProblemTexts;
 import io.e3fx.app.terminal.RequestText.Program;
+import io.e3fx.launcher.client.ApiVersion;
 import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.Key;
-import io.e3fx.launcher.client.Scheduler;
 import io.e3fx.launcher.client.Ttl;
 import io.e3fx.launcher.client.Write;
-import java.time.Instant;
+import io.e3fx.testkit.TestKit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -24,6 +24,7 @@ import javafx.scene.Scene;
 import javafx.scene.control.TableView;
 import javafx.stage.Stage;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.testfx.api.FxRobot;
@@ -32,9 +33,16 @@ import org.testfx.framework.junit5.Start;
 @ExtendWith(FxExtension.class)
 class ChangesViewTest implements ChangesView.Actions {
 
-    private final Background background = new Background(Runnable::run, new FxMailbox(Scheduler.SYSTEM, Runnable::run));
+    @AutoClose
+    private final TestKit kit = new TestKit();
+
+    private final Background background = new Background(Runnable::run, new FxMailbox(kit.clock(), Runnable::run));
     private final ChangesViewModel model = new ChangesViewModel(
-            new FakeKeys(), new TasksViewModel(background, () -> Instant.EPOCH), background, Scheduler.SYSTEM, _ -> {});
+            new KitKeys(kit, ApiVersion.V3),
+            new TasksViewModel(background, kit.clock()),
+            background,
+            kit.clock(),
+            _ -> {});
     private final List<String> taken = new ArrayList<>();
     private ChangesView view;
 
@@ -56,14 +64,14 @@ class ChangesViewTest implements ChangesView.Actions {
     }
 
     @Test
-    void undoTakesTheNewestChangeHoweverManyThereAre(FxRobot robot) {
+    void undoDefaultsToNewestChange(FxRobot robot) {
         change(robot, 40);
         robot.clickOn("#changes-undo");
         assertThat(taken).containsExactly("/k40 UNDO");
     }
 
     @Test
-    void undoTakesTheChangeThatWasChosenAlsoWhenOthersFollow(FxRobot robot) {
+    void undoUsesSelectionAfterLaterChanges(FxRobot robot) {
         change(robot, 3);
         robot.interact(() -> table(robot).getSelectionModel().select(1));
         change(robot, 1);

@@ -3,12 +3,13 @@ package io.e3fx.app.changes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.changes.Journal.Direction;
-import io.e3fx.app.session.FakeKeys;
 import io.e3fx.app.session.KeyAccess;
+import io.e3fx.app.session.KitKeys;
 import io.e3fx.app.session.Problem;
 import io.e3fx.app.session.RunResult;
 import io.e3fx.app.session.SubtreeReader;
 import io.e3fx.app.session.WriteResult;
+import io.e3fx.launcher.client.ApiVersion;
 import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.Condition;
 import io.e3fx.launcher.client.Endpoint;
@@ -20,30 +21,39 @@ import io.e3fx.launcher.client.Ttl;
 import io.e3fx.launcher.client.Write;
 import io.e3fx.launcher.client.http.RawReply;
 import io.e3fx.launcher.client.http.RawRequest;
+import io.e3fx.testkit.SentRequest;
+import io.e3fx.testkit.TestKit;
 import io.e3fx.testkit.VirtualScheduler;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Executors;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
-/** What the journal remembers, and how undoing and redoing compare before they write. */
+/** What the journal records, and the guards of undo and redo. */
 class JournaledKeysTest {
 
-    private static final Instant NOON = new VirtualScheduler().instant();
     private static final JournalLimits LIMITS = new JournalLimits(3, 100, new SubtreeReader.Bounds(4, 50));
 
-    private final FakeKeys cluster = new FakeKeys();
-    private final List<Event> told = new ArrayList<>();
+    @AutoClose
+    private final TestKit kit = new TestKit();
+
+    private final KitKeys cluster = new KitKeys(kit, ApiVersion.V3);
+    private final List<Event> silentEvents = new ArrayList<>();
     private final JournalKeeper keeper = new JournalKeeper(LIMITS, () -> {});
     private final OwnWrites own = new OwnWrites(3);
-    private final VirtualScheduler clock = new VirtualScheduler();
-    private final JournaledKeys keys = new JournaledKeys(cluster, keeper, LIMITS, clock, told::add, own);
+    private final VirtualScheduler clock = kit.clock();
+    private final JournaledKeys keys = new JournaledKeys(cluster, keeper, LIMITS, clock, silentEvents::add, own);
 
-    @Test
-    void aSaveIsTakenBackAndDoneAgainByComparing() {
+    @ParameterizedTest
+    @EnumSource
+    void undoesAndRedoesSave(ApiVersion api) {
+        cluster.use(api);
         long read = cluster.put("/k", "1").node().modRevision();
         keys.save(Key.of("/k"), Bytes.of("2"), Ttl.NONE, read);
         assertThat(undo().isAllDone()).isTrue();
@@ -55,22 +65,19 @@ class JournaledKeysTest {
     }
 
     @Test
-    void aRequestThatIsSentAsItIsIsTakenBackToo() {
+    void undoesRawRequest() {
+        cluster.use(ApiVersion.V2);
         cluster.put("/k", "1");
         RawRequest put = RawRequest.ofKey("PUT", "/k").form("value", "2");
-        String answer =
-                "{\"action\":\"set\",\"node\":{\"key\":\"/k\",\"value\":\"2\",\"modifiedIndex\":%d,\"createdIndex\":%d},"
-                        + "\"prevNode\":{\"key\":\"/k\",\"value\":\"1\",\"modifiedIndex\":1,\"createdIndex\":1}}";
-        keys.run(put, _ -> {
-            long index = cluster.put("/k", "2").node().modRevision();
-            return answered(200, answer.formatted(index, index));
-        });
+        keys.run(put, _ -> answered(200, cluster.cluster().http("PUT", "/v2/keys/k", "value=2")));
+        assertThat(cluster.value("/k")).contains("2");
         assertThat(undo().isAllDone()).isTrue();
         assertThat(cluster.value("/k")).contains("1");
     }
 
     @Test
-    void readsAndRefusalsAreNotInTheJournalAndAWriteWithoutAnAnswerIs() {
+    void recordsUnknownRawWriteButNotReadsOrErrors() {
+        cluster.use(ApiVersion.V2);
         keys.run(RawRequest.ofKey("GET", "/k"), _ -> answered(200, "{}"));
         RawRequest delete = RawRequest.ofKey("DELETE", "/k");
         keys.run(delete, _ -> answered(404, "{\"errorCode\":100,\"message\":\"Key not found\"}"));
@@ -83,7 +90,8 @@ class JournaledKeysTest {
     }
 
     @Test
-    void aDirectoryThatSuchARequestRemovedCanNotBeBroughtBack() {
+    void cannotUndoRawRecursiveDelete() {
+        cluster.use(ApiVersion.V2);
         RawRequest delete = RawRequest.ofKey("DELETE", "/d").query("recursive", "true");
         keys.run(
                 delete,
@@ -101,7 +109,8 @@ class JournaledKeysTest {
     }
 
     @Test
-    void whatWasWrittenHereIsKnownByItsIndexWhicheverWay() {
+    void recognizesOwnWritesByKeyAndIndex() {
+        cluster.use(ApiVersion.V2);
         keys.create(Key.of("/d/k"), Bytes.of("1"), Ttl.NONE);
         long created = index("/d/k");
         keys.save(Key.of("/d/k"), Bytes.of("2"), Ttl.NONE, created);
@@ -116,7 +125,8 @@ class JournaledKeysTest {
     }
 
     @Test
-    void aRequestThatRemovesADirectoryIsKnownForAllThatWasInIt() {
+    void rawDirectoryDeleteIsOwnForAllKeysBelow() {
+        cluster.use(ApiVersion.V2);
         keys.run(
                 RawRequest.ofKey("DELETE", "/d").query("recursive", "true"),
                 _ -> answered(
@@ -127,7 +137,7 @@ class JournaledKeysTest {
     }
 
     @Test
-    void aRequestOfTheV3ApiIsKnownByItsRevisionIfItHasWrittenSomething() {
+    void rawV3RequestIsOwnOnlyIfItWrote() {
         String nothing = "{\"header\":{\"revision\":\"7\"},\"succeeded\":true}";
         String one = "{\"header\":{\"revision\":\"8\"},\"responses\":[{\"response_put\":{}}]}";
         for (String answer : List.of(nothing, one)) {
@@ -138,8 +148,10 @@ class JournaledKeysTest {
         assertThat(own.activity(Key.of("/k"), 8)).contains(TaskLabel.Activity.REQUEST);
     }
 
-    @Test
-    void theOldestWritesAreForgottenWhenThereAreTooMany() {
+    @ParameterizedTest
+    @EnumSource
+    void forgetsOldestOwnWrites(ApiVersion api) {
+        cluster.use(api);
         List<Long> indexes = new ArrayList<>();
         for (int i = 0; i < 4; i++) {
             keys.create(Key.of("/k" + i), Bytes.of("1"), Ttl.NONE);
@@ -150,8 +162,10 @@ class JournaledKeysTest {
         assertThat(own.activity(Key.of("/k3"), indexes.get(3))).contains(TaskLabel.Activity.WRITE);
     }
 
-    @Test
-    void severalChangesOfOneKeyAreTakenBackOneAfterTheOther() {
+    @ParameterizedTest
+    @EnumSource
+    void undoesChangesOfOneKeyInOrder(ApiVersion api) {
+        cluster.use(api);
         keys.create(Key.of("/k"), Bytes.of("1"), Ttl.NONE);
         keys.save(Key.of("/k"), Bytes.of("2"), Ttl.NONE, index("/k"));
         keys.write(new Write.DeleteIf(Key.of("/k"), Condition.prevIndex(index("/k"))));
@@ -170,8 +184,10 @@ class JournaledKeysTest {
         assertThat(keeper.journal().nextRedo()).isEmpty();
     }
 
-    @Test
-    void whatSomeoneElseHasChangedSinceIsNotOverwrittenAndBothAreShown() {
+    @ParameterizedTest
+    @EnumSource
+    void undoReportsConcurrentChangeWithBothValues(ApiVersion api) {
+        cluster.use(api);
         long read = cluster.put("/k", "1").node().modRevision();
         keys.save(Key.of("/k"), Bytes.of("2"), Ttl.NONE, read);
         cluster.put("/k", "theirs");
@@ -187,8 +203,10 @@ class JournaledKeysTest {
                 .isEmpty();
     }
 
-    @Test
-    void aKeyThatSomeoneMadeAgainIsNotReplacedByUndoingItsRemoval() {
+    @ParameterizedTest
+    @EnumSource
+    void undoOfDeleteKeepsRecreatedKey(ApiVersion api) {
+        cluster.use(api);
         long read = cluster.put("/k", "1").node().modRevision();
         keys.write(new Write.DeleteIf(Key.of("/k"), Condition.prevIndex(read)));
         cluster.put("/k", "theirs");
@@ -197,7 +215,8 @@ class JournaledKeysTest {
     }
 
     @Test
-    void aDirectoryIsBroughtBackWithAllThatWasListedInIt() {
+    void restoresListedContentsOfDirectory() {
+        cluster.use(ApiVersion.V2);
         cluster.put("/d/a/x", "1");
         cluster.put("/d/b", "2");
         cluster.put("/d/_hidden", "3");
@@ -205,12 +224,14 @@ class JournaledKeysTest {
         assertThat(cluster.paths()).isEmpty();
         assertThat(undo().isAllDone()).isTrue();
         assertThat(cluster.paths()).containsExactly("/d", "/d/a", "/d/a/x", "/d/b");
+        assertThat(cluster.value("/d/_hidden")).isEmpty();
         assertThat(redo().isAllDone()).isTrue();
         assertThat(cluster.paths()).isEmpty();
     }
 
     @Test
-    void redoingARemovalLeavesADirectoryInWhichSomeoneHasPutSomething() {
+    void redoOfDeleteKeepsDirectoryWithNewKey() {
+        cluster.use(ApiVersion.V2);
         cluster.put("/d/a", "1");
         keys.write(new Write.DeleteTree(Key.of("/d")));
         undo();
@@ -221,7 +242,8 @@ class JournaledKeysTest {
     }
 
     @Test
-    void aRemovalOfMoreThanIsReadBeforeCanNotBeUndone() {
+    void cannotUndoDeleteBeyondCaptureLimit() {
+        cluster.use(ApiVersion.V2);
         for (int i = 0; i < 4; i++) {
             cluster.put("/d/" + i, "");
         }
@@ -233,7 +255,8 @@ class JournaledKeysTest {
     }
 
     @Test
-    void changesThatBelongTogetherAreOneEntryAndUndoneTogether() {
+    void undoesGroupedChangesAsOneEntry() {
+        cluster.use(ApiVersion.V2);
         cluster.put("/a/k", "1");
         KeyAccess move = keys.together(new TaskLabel(TaskLabel.Activity.MOVE, "/a"));
         move.create(Key.of("/b/k"), Bytes.of("1"), Ttl.NONE);
@@ -245,7 +268,8 @@ class JournaledKeysTest {
     }
 
     @Test
-    void aTimeToLiveComesBackWithWhatIsLeftOfIt() {
+    void restoresRemainingTtl() {
+        cluster.use(ApiVersion.V2);
         keys.create(Key.of("/k"), Bytes.of("1"), new Ttl.Seconds(60));
         keys.save(Key.of("/k"), Bytes.of("1"), Ttl.NONE, index("/k"));
         clock.advance(Duration.ofSeconds(20));
@@ -257,19 +281,24 @@ class JournaledKeysTest {
     }
 
     @Test
-    void aValueComesBackWithoutTouchingTheTimeToLive() {
+    void restoresValueWithoutChangingTtl() {
         keys.create(Key.of("/k"), Bytes.of("1"), new Ttl.Seconds(60));
         Ttl.Unchanged same = new Ttl.Unchanged(Optional.of(new Ttl.Seconds(60)));
         keys.save(Key.of("/k"), Bytes.of("2"), same, index("/k"));
-        clock.advance(Duration.ofSeconds(90));
+        long lease = cluster.node("/k").orElseThrow().lease();
+        clock.advance(Duration.ofSeconds(45));
+        cluster.cluster().http("POST", "/v3/lease/keepalive", "{\"ID\":\"%d\"}".formatted(lease));
+        clock.advance(Duration.ofSeconds(45));
         assertThat(undo().isAllDone()).as("somebody has renewed it").isTrue();
         assertThat(cluster.takeWrites().getLast())
                 .isInstanceOfSatisfying(
                         Write.Swap.class, swap -> assertThat(swap.ttl()).isInstanceOf(Ttl.Unchanged.class));
+        assertThat(cluster.node("/k").map(KeyNode::lease)).contains(lease);
     }
 
     @Test
-    void whatWouldHaveExpiredByNowIsNotBroughtBack() {
+    void doesNotRestoreExpiredKey() {
+        cluster.use(ApiVersion.V2);
         keys.create(Key.of("/k"), Bytes.of("1"), new Ttl.Seconds(60));
         keys.write(new Write.DeleteIf(Key.of("/k"), Condition.prevIndex(index("/k"))));
         clock.advance(Duration.ofSeconds(60));
@@ -277,7 +306,8 @@ class JournaledKeysTest {
     }
 
     @Test
-    void theTimeOfADirectoryIsTakenBackOnlyWhileItIsWhatWasWritten() {
+    void undoesDirectoryTtlOnlyIfUnchanged() {
+        cluster.use(ApiVersion.V2);
         cluster.mkdir("/d");
         keys.write(new Write.UpdateDirectory(Key.of("/d"), new Ttl.Seconds(60)));
         keys.write(new Write.UpdateDirectory(Key.of("/d"), new Ttl.Seconds(90)));
@@ -290,26 +320,34 @@ class JournaledKeysTest {
         assertThat(undo().failures()).singleElement().isInstanceOf(TaskFailure.Changed.class);
     }
 
-    @Test
-    void whatWasNotDoneIsNotInTheJournalAndWhatMayHaveBeenIs() {
-        cluster.answerNextWrite(new WriteResult.Conflict(Key.of("/k"), Optional.empty()));
-        keys.save(Key.of("/k"), Bytes.of("1"), Ttl.NONE, 7);
-        cluster.answerNextWrite(new WriteResult.NotDone(new Problem.Unreachable("x")));
-        keys.save(Key.of("/k"), Bytes.of("1"), Ttl.NONE, 7);
+    @ParameterizedTest
+    @EnumSource
+    void recordsUnknownOutcomesButNotFailures(ApiVersion api) {
+        cluster.use(api);
+        long read = cluster.put("/k", "0").node().modRevision();
+        assertThat(keys.save(Key.of("/k"), Bytes.of("1"), Ttl.NONE, read + 1)).isInstanceOf(WriteResult.Conflict.class);
+        cluster.member().kill();
+        assertThat(keys.save(Key.of("/k"), Bytes.of("1"), Ttl.NONE, read)).isInstanceOf(WriteResult.NotDone.class);
+        cluster.member().start();
         assertThat(keeper.journal().entries()).isEmpty();
-        cluster.answerNextWrite(new WriteResult.Unknown("x"));
-        keys.save(Key.of("/k"), Bytes.of("1"), Ttl.NONE, 7);
+
+        cluster.traffic().dropNextResponse(SentRequest::isWrite, cluster.member()::kill);
+        keys.save(Key.of("/k"), Bytes.of("1"), Ttl.NONE, read);
+        cluster.member().start();
         assertThat(undo().failures())
                 .containsExactly(new TaskFailure.Impossible(Key.of("/k"), UndoRefusal.OUTCOME_UNKNOWN));
     }
 
-    @Test
-    void undoingEndsWhenNobodyAnswersAndCanBeTakenUpAgain() {
+    @ParameterizedTest
+    @EnumSource
+    void undoStopsWhileUnreachableAndCanBeResumed(ApiVersion api) {
+        cluster.use(api);
         KeyAccess both = keys.together(new TaskLabel(TaskLabel.Activity.COPY, "/"));
         both.create(Key.of("/a"), Bytes.of("1"), Ttl.NONE);
         both.create(Key.of("/b"), Bytes.of("2"), Ttl.NONE);
-        cluster.answerNextWrite(new WriteResult.NotDone(new Problem.Unreachable("x")));
+        cluster.member().kill();
         TaskReport stopped = undo();
+        cluster.member().start();
         assertThat(stopped.end()).isEqualTo(TaskReport.End.STOPPED);
         assertThat(cluster.paths()).containsExactly("/a", "/b");
         assertThat(undo().isAllDone()).isTrue();
@@ -317,7 +355,7 @@ class JournaledKeysTest {
     }
 
     @Test
-    void anotherChangeLeavesNothingToRedo() {
+    void newChangeClearsRedo() {
         keys.create(Key.of("/a"), Bytes.of("1"), Ttl.NONE);
         undo();
         assertThat(keeper.journal().nextRedo()).isPresent();
@@ -326,7 +364,7 @@ class JournaledKeysTest {
     }
 
     @Test
-    void theOldestEntriesAreForgottenAtTheLimits() {
+    void evictsOldestEntriesAtLimits() {
         for (String key : List.of("/1", "/2", "/3")) {
             keys.create(Key.of(key), Bytes.of(""), Ttl.NONE);
         }
@@ -342,7 +380,8 @@ class JournaledKeysTest {
     }
 
     @Test
-    void valuesWithLostBytesAreNamedBeforeTheyAreWrittenBack() {
+    void listsValuesWithLostBytesBeforeUndo() {
+        cluster.use(ApiVersion.V2);
         long read = cluster.put("/k", "a\uFFFDb").node().modRevision();
         keys.save(Key.of("/k"), Bytes.of("2"), Ttl.NONE, read);
         JournalEntry entry = keeper.journal().entries().getFirst();
@@ -351,21 +390,23 @@ class JournaledKeysTest {
     }
 
     @Test
-    void refreshesAndHiddenKeysAreToldForNoWatchDoes() {
+    void reportsRefreshesAndHiddenKeysThatWatchesOmit() {
+        cluster.use(ApiVersion.V2);
         keys.create(Key.of("/k"), Bytes.of("1"), Ttl.NONE);
         keys.create(Key.of("/_h/k"), Bytes.of("1"), Ttl.NONE);
         keys.write(new Write.Refresh(Key.of("/k"), new Ttl.Seconds(5), Optional.empty()));
         undo();
-        assertThat(told).extracting(event -> event.node().key()).containsExactly(Key.of("/_h/k"), Key.of("/k"));
+        assertThat(silentEvents).extracting(event -> event.node().key()).containsExactly(Key.of("/_h/k"), Key.of("/k"));
     }
 
     @Test
-    void aCancelledUndoLeavesTheRestAsItIs() {
+    void cancelledUndoLeavesRemainingChanges() {
+        cluster.use(ApiVersion.V2);
         KeyAccess both = keys.together(new TaskLabel(TaskLabel.Activity.COPY, "/"));
         both.create(Key.of("/a"), Bytes.of("1"), Ttl.NONE);
         both.create(Key.of("/b"), Bytes.of("2"), Ttl.NONE);
         JournalEntry entry = keeper.journal().entries().getFirst();
-        TaskReport report = new UndoRun(keys, entry, Direction.UNDO).run(new Job.Monitor() {
+        TaskReport report = clock.call(() -> new UndoRun(keys, entry, Direction.UNDO).run(new Job.Monitor() {
             @Override
             public boolean isCancelled() {
                 return cluster.value("/b").isEmpty();
@@ -373,7 +414,7 @@ class JournaledKeysTest {
 
             @Override
             public void progress(int doneCount, int totalCount) {}
-        });
+        }));
         assertThat(report)
                 .isEqualTo(new TaskReport(
                         1, 2, KeyTally.of(KeyTally.Effect.DELETE, 1), List.of(), TaskReport.End.CANCELLED));
@@ -382,16 +423,14 @@ class JournaledKeysTest {
 
     @Test
     void undoOfAMoveKeepsTheTargetIfTheResponseToTheDeleteWasLost() {
+        cluster.use(ApiVersion.V2);
         cluster.put("/a", "1");
         KeyAccess move = keys.together(new TaskLabel(TaskLabel.Activity.MOVE, "/a"));
-        cluster.beforeEachWrite(write -> {
-            if (write instanceof Write.Delete) {
-                cluster.loseNextAnswer(new WriteResult.Unknown("cut"));
-            }
-        });
+        cluster.traffic().dropNextResponse(SentRequest.named("DELETE"), cluster.member()::kill);
         Mutation.Group group = Mutation.Group.of(
                 new Write.Create(Key.of("/b"), Bytes.of("1"), Ttl.NONE), new Write.Delete(Key.of("/a")));
-        move.apply(new Mutation(List.of(group)), 1, () -> false, _ -> {});
+        clock.call(Executors.callable(() -> move.apply(new Mutation(List.of(group)), 1, () -> false, _ -> {})));
+        cluster.member().start();
         assertThat(undo().failures()).contains(new TaskFailure.Impossible(Key.of("/b"), UndoRefusal.ONLY_COPY));
         assertThat(cluster.paths()).containsExactly("/b");
     }
@@ -409,7 +448,7 @@ class JournaledKeysTest {
     }
 
     private TaskReport run(Optional<JournalEntry> entry, Direction direction) {
-        return new UndoRun(keys, entry.orElseThrow(), direction).run(new Unwatched());
+        return clock.call(() -> new UndoRun(keys, entry.orElseThrow(), direction).run(new Unwatched()));
     }
 
     private static final class Unwatched implements Job.Monitor {

@@ -7,19 +7,20 @@ import io.e3fx.app.fx.Background;
 import io.e3fx.app.fx.FxExtension;
 import io.e3fx.app.fx.FxMailbox;
 import io.e3fx.app.fx.Texts;
-import io.e3fx.app.session.ClusterAccess;
-import io.e3fx.app.session.FakeKeys;
+import io.e3fx.app.session.KitKeys;
 import io.e3fx.app.session.ProblemTexts;
 import io.e3fx.launcher.client.ApiVersion;
-import io.e3fx.launcher.client.Endpoint;
 import io.e3fx.launcher.client.Key;
-import io.e3fx.launcher.client.Scheduler;
-import java.time.Instant;
+import io.e3fx.node.machine.State;
+import io.e3fx.node.v3.Keyspace;
+import io.e3fx.node.v3.V3Store;
+import io.e3fx.testkit.TestKit;
 import java.util.List;
 import java.util.Optional;
 import javafx.scene.Scene;
 import javafx.scene.control.Label;
 import javafx.stage.Stage;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.testfx.api.FxRobot;
@@ -28,25 +29,25 @@ import org.testfx.framework.junit5.Start;
 @ExtendWith(FxExtension.class)
 class DetailsViewTest {
 
-    private static final Endpoint MEMBER = Endpoint.parse("http://127.0.0.1:2379");
+    @AutoClose
+    private final TestKit kit = new TestKit();
 
-    private final FakeKeys keys = new FakeKeys();
-    private final Background background = new Background(Runnable::run, new FxMailbox(Scheduler.SYSTEM, Runnable::run));
-    private final EditorViewModel model = new EditorViewModel(keys, background, () -> Instant.EPOCH);
+    private final KitKeys keys = new KitKeys(kit, ApiVersion.V3);
+    private final Background background = new Background(Runnable::run, new FxMailbox(kit.clock(), Runnable::run));
+    private final EditorViewModel model = new EditorViewModel(keys, background, kit.clock());
 
     /** As wide as the details are at first in the smallest window. */
     @Start
     void start(Stage stage) {
         Texts texts = Texts.load().variant("v3");
         TtlPane ttl = new TtlPane(
-                new TtlViewModel(keys, background, () -> Instant.EPOCH, () -> {}, (_, change) -> change.run()),
+                new TtlViewModel(keys, background, kit.clock(), () -> {}, (_, change) -> change.run()),
                 texts,
                 new ProblemTexts(texts::get),
-                () -> Instant.EPOCH,
-                Scheduler.SYSTEM);
-        ClusterAccess access = ClusterAccess.of(List.of(MEMBER)).with(ApiVersion.V3);
+                kit.clock(),
+                kit.clock());
         DetailsView view =
-                new DetailsView(model, texts, ttl, Optional.empty(), access, List.of(), background.mailbox());
+                new DetailsView(model, texts, ttl, Optional.empty(), keys.access(), List.of(), background.mailbox());
         Scene scene = new Scene(view, 190, 700);
         scene.getStylesheets()
                 .add(DetailsViewTest.class
@@ -57,8 +58,8 @@ class DetailsViewTest {
     }
 
     @Test
-    void aRevisionAfterBillionsOfWritesIsWhole(FxRobot robot) {
-        keys.countFrom(9_876_543_209L);
+    void doesNotTruncateLargeRevision(FxRobot robot) {
+        restoreAtRevision(9_876_543_209L);
         keys.put("/k", "v");
         robot.interact(() -> model.choose(Optional.of(Key.of("/k"))));
         Label revision = robot.lookup("#modified-index").queryAs(Label.class);
@@ -67,9 +68,24 @@ class DetailsViewTest {
     }
 
     @Test
-    void whitespaceInAKeyIsVisible(FxRobot robot) {
+    void showsWhitespaceInKey(FxRobot robot) {
         keys.put("/k ", "v");
         robot.interact(() -> model.choose(Optional.of(Key.of("/k "))));
         assertThat(robot.lookup("#exact-key").queryAs(Label.class).getText()).isEqualTo("\"/k \"");
+    }
+
+    private void restoreAtRevision(long revision) {
+        State now = keys.cluster().state();
+        Keyspace empty = Keyspace.restored(List.of(), List.of(), revision, revision, 0);
+        V3Store store = new V3Store(empty, now.v3().leases(), now.v3().spaceQuota());
+        keys.cluster()
+                .restore(new State(
+                        now.format(),
+                        now.membership(),
+                        now.clusterVersion(),
+                        now.marks(),
+                        now.v2(),
+                        store,
+                        now.v3Auth()));
     }
 }

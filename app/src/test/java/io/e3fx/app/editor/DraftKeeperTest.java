@@ -5,16 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.e3fx.app.fx.Background;
 import io.e3fx.app.fx.FxMailbox;
 import io.e3fx.app.keys.KeyNodes;
-import io.e3fx.app.session.FakeKeys;
+import io.e3fx.app.session.KitKeys;
+import io.e3fx.launcher.client.ApiVersion;
 import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.Key;
-import io.e3fx.launcher.client.Scheduler;
+import io.e3fx.testkit.TestKit;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -22,13 +21,17 @@ import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import javafx.util.Subscription;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class DraftKeeperTest {
 
-    private final FakeKeys keys = new FakeKeys();
-    private final Background background = new Background(Runnable::run, new FxMailbox(Scheduler.SYSTEM, Runnable::run));
+    @AutoClose
+    private final TestKit kit = new TestKit();
+
+    private final KitKeys keys = new KitKeys(kit, ApiVersion.V3);
+    private final Background background = new Background(Runnable::run, new FxMailbox(kit.clock(), Runnable::run));
     private final List<List<String>> restored = new ArrayList<>();
     private final List<Drafts.Trouble> troubles = new CopyOnWriteArrayList<>();
 
@@ -53,7 +56,7 @@ class DraftKeeperTest {
     };
 
     @Test
-    void aDraftIsThereAgainWhenTheClusterIsOpenedAgain() {
+    void restoresDraftWhenClusterIsReopened() {
         keys.put("/k", "old");
         EditorViewModel first = open("one");
         first.choose(Optional.of(Key.of("/k")));
@@ -68,7 +71,7 @@ class DraftKeeperTest {
     }
 
     @Test
-    void aDraftOnAKeyThatWasChangedMeanwhileIsAConflictAndNotLost() {
+    void restoredDraftConflictsWithConcurrentChange() {
         keys.put("/k", "old");
         EditorViewModel first = open("one");
         first.choose(Optional.of(Key.of("/k")));
@@ -84,7 +87,7 @@ class DraftKeeperTest {
     }
 
     @Test
-    void aDraftThatWasSavedOrGivenUpIsForgotten() {
+    void forgetsSavedDraft() {
         keys.put("/k", "old");
         EditorViewModel editor = open("one");
         editor.choose(Optional.of(Key.of("/k")));
@@ -96,8 +99,8 @@ class DraftKeeperTest {
     }
 
     @Test
-    void beyondTheBoundEditingDoesNotBeginAndTheRestIsSaid() {
-        EditorViewModel editor = new EditorViewModel(keys, background, InstantSource.system());
+    void reportsDraftsBeyondTheLimit() {
+        EditorViewModel editor = new EditorViewModel(keys, background, kit.clock());
         DraftLimits two = new DraftLimits(2, 1_000);
         new Drafts(home, background, two, Duration.ofSeconds(1)).join("one", editor, listener);
         type(editor, "/a", "1");
@@ -111,7 +114,7 @@ class DraftKeeperTest {
     }
 
     @Test
-    void theRoomIsForSoManyDraftsAndSoManyBytes() {
+    void limitsDraftCountAndBytes() {
         Draft draft = new Draft(KeyNodes.key("/k", "", 1), Bytes.of("x".repeat(98)));
         assertThat(draft.bytes()).isEqualTo(200);
         DraftLimits limits = new DraftLimits(3, 401);
@@ -123,8 +126,8 @@ class DraftKeeperTest {
     }
 
     @Test
-    void withTwoHundredDraftsTheNextEditDoesNotBegin() {
-        EditorViewModel editor = new EditorViewModel(keys, background, InstantSource.system());
+    void rejectsEditingAtTheDraftLimit() {
+        EditorViewModel editor = new EditorViewModel(keys, background, kit.clock());
         for (int number = 0; number < DraftLimits.DEFAULTS.maxDrafts(); number++) {
             type(editor, "/k" + number, "mine");
         }
@@ -142,24 +145,21 @@ class DraftKeeperTest {
     }
 
     @Test
-    void aDiskThatDoesNotTakeADraftIsTriedAgainAndThatIsSaidOnce() throws Exception {
+    void retriesFailedDiskWriteAndWarnsOnce() throws Exception {
         Path blocked = Files.writeString(home.resolve("one"), "a file where the folder should be");
-        EditorViewModel editor = new EditorViewModel(keys, background, InstantSource.system());
+        EditorViewModel editor = new EditorViewModel(keys, background, kit.clock());
         new Drafts(home, background, DraftLimits.DEFAULTS, Duration.ofMillis(50)).join("one", editor, listener);
         type(editor, "/a", "1");
         type(editor, "/b", "2");
         assertThat(troubles).hasSize(1).first().isInstanceOf(Drafts.Trouble.NotWritten.class);
         Files.delete(blocked);
-        Instant deadline = Instant.now().plusSeconds(20);
-        while (draftFiles(blocked) < 2) {
-            assertThat(Instant.now()).as("written in time").isBefore(deadline);
-            Thread.onSpinWait();
-        }
-        assertThat(troubles).as("said once").hasSize(1);
+        kit.clock().advance(Duration.ofSeconds(2));
+        assertThat(draftFiles(blocked)).isEqualTo(2);
+        assertThat(troubles).as("reported once").hasSize(1);
     }
 
     @Test
-    void aKeyThatHasADraftInOneTabOfTheClusterIsNotEditedInAnother() {
+    void keyWithDraftCannotBeEditedInAnotherTab() {
         keys.put("/k", "old");
         Drafts drafts = new Drafts(home, background);
         EditorViewModel first = join(drafts);
@@ -180,11 +180,11 @@ class DraftKeeperTest {
     }
 
     @Test
-    void theDraftsOfATabThatIsClosedGoToTheOtherAndElseRestForTheNext() {
+    void draftsOfClosedTabMoveToAnotherOrTheNextTab() {
         Drafts drafts = new Drafts(home, background);
-        EditorViewModel first = new EditorViewModel(keys, background, InstantSource.system());
+        EditorViewModel first = new EditorViewModel(keys, background, kit.clock());
         Subscription page = drafts.join("one", first, listener);
-        EditorViewModel second = new EditorViewModel(keys, background, InstantSource.system());
+        EditorViewModel second = new EditorViewModel(keys, background, kit.clock());
         Subscription other = drafts.join("one", second, listener);
         type(first, "/k", "mine");
         page.unsubscribe();
@@ -206,7 +206,7 @@ class DraftKeeperTest {
     }
 
     private EditorViewModel join(Drafts drafts) {
-        EditorViewModel editor = new EditorViewModel(keys, background, InstantSource.system());
+        EditorViewModel editor = new EditorViewModel(keys, background, kit.clock());
         drafts.join("one", editor, listener);
         return editor;
     }
@@ -229,9 +229,9 @@ class DraftKeeperTest {
         editor.type(Bytes.of(text));
     }
 
-    /** As the application does that was started again. */
+    /** Simulates a restart of the app. */
     private EditorViewModel open(String clusterId) {
-        EditorViewModel editor = new EditorViewModel(keys, background, InstantSource.system());
+        EditorViewModel editor = new EditorViewModel(keys, background, kit.clock());
         new Drafts(home, background).join(clusterId, editor, listener);
         return editor;
     }

@@ -12,15 +12,16 @@ import io.e3fx.app.editor.EditState.Remark;
 import io.e3fx.app.editor.EditState.Theirs;
 import io.e3fx.app.editor.EditState.Theirs.Removal;
 import io.e3fx.app.formats.ValueWarning;
-import io.e3fx.app.session.FakeKeys;
 import io.e3fx.app.session.Problem;
-import io.e3fx.app.session.WriteResult;
 import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.ErrorCode;
+import io.e3fx.launcher.client.EtcdError;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 
 class EditStateTest {
@@ -40,7 +41,12 @@ class EditStateTest {
     @Test
     void aShownValueGoesWhenItsPermissionIsRevokedButNotWhenTheClusterIsUnreachable() {
         EditState viewing = new EditState.Viewing(BASE);
-        Problem denied = ((WriteResult.NotDone) FakeKeys.refused(ErrorCode.UNAUTHORIZED, BASE.key())).problem();
+        Problem denied = new Problem.Refused(new EtcdError(
+                401,
+                OptionalInt.of(ErrorCode.UNAUTHORIZED),
+                "permission denied",
+                Optional.empty(),
+                OptionalLong.empty()));
         assertThat(viewing.next(new Input.NotRead(BASE.key(), denied)))
                 .isEqualTo(new EditState.Unreadable(BASE.key(), denied));
         assertThat(viewing.next(new Input.NotRead(BASE.key(), new Problem.Unreachable(""))))

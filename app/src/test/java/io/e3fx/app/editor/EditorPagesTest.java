@@ -7,25 +7,29 @@ import io.e3fx.app.compare.MergeViewModel;
 import io.e3fx.app.editor.EditorPages.Page;
 import io.e3fx.app.fx.Background;
 import io.e3fx.app.fx.FxMailbox;
-import io.e3fx.app.session.FakeKeys;
+import io.e3fx.app.session.KitKeys;
 import io.e3fx.app.session.WatchUpdate;
+import io.e3fx.launcher.client.ApiVersion;
 import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.Key;
-import io.e3fx.launcher.client.Scheduler;
-import java.time.Instant;
+import io.e3fx.testkit.TestKit;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 class EditorPagesTest {
 
-    private final FakeKeys keys = new FakeKeys();
-    private final Background background = new Background(Runnable::run, new FxMailbox(Scheduler.SYSTEM, Runnable::run));
-    private final EditorViewModel editor = new EditorViewModel(keys, background, () -> Instant.EPOCH);
+    @AutoClose
+    private final TestKit kit = new TestKit();
+
+    private final KitKeys keys = new KitKeys(kit, ApiVersion.V3);
+    private final Background background = new Background(Runnable::run, new FxMailbox(kit.clock(), Runnable::run));
+    private final EditorViewModel editor = new EditorViewModel(keys, background, kit.clock());
     private final EditorPages pages = new EditorPages(editor, background);
 
     @Test
-    void aComparisonComesBackWithItsKeyAndEndsWithItsDraft() {
+    void comparisonReturnsWithItsKeyAndClosesOnSave() {
         edit("/k", "mine");
         pages.toggleDraftChange();
         keys.put("/other", "x");
@@ -40,7 +44,7 @@ class EditorPagesTest {
     }
 
     @Test
-    void whatTheyChangedIsShownOnlyWhileItDiffers() {
+    void showsTheirChangeOnlyDuringAConflict() {
         edit("/k", "mine");
         editor.accept(List.of(new WatchUpdate.Changed(keys.put("/k", "theirs"))));
         pages.showTheirChange();
@@ -50,7 +54,7 @@ class EditorPagesTest {
     }
 
     @Test
-    void aMergeIsUsedAndTheNextSaveReplacesTheirs() {
+    void savesMergedValueOverTheirs() {
         edit("/k", "a\nb\nmine\n", "a\nb\nc\n");
         editor.accept(List.of(new WatchUpdate.Changed(keys.put("/k", "theirs\nb\nc\n"))));
         pages.merge();
@@ -64,7 +68,7 @@ class EditorPagesTest {
     }
 
     @Test
-    void aMergeGoesOnWhenItsKeyIsShownAgain() {
+    void resumesMergeWhenItsKeyIsSelectedAgain() {
         edit("/k", "mine\n", "base\n");
         editor.accept(List.of(new WatchUpdate.Changed(keys.put("/k", "theirs\n"))));
         pages.merge();
@@ -77,7 +81,7 @@ class EditorPagesTest {
     }
 
     @Test
-    void aMergeGoesOnInAnotherLifeOfTheApplication() {
+    void resumesMergeAfterRestart() {
         edit("/k", "1 mine\nb\nc\nd\n2 mine\n", "1\nb\nc\nd\n2\n");
         editor.accept(List.of(new WatchUpdate.Changed(keys.put("/k", "1 theirs\nb\nc\nd\n2 theirs\n"))));
         pages.merge();
@@ -85,7 +89,7 @@ class EditorPagesTest {
         merge().choose(Answer.BOTH);
         merge().type("by hand\n" + text());
         String before = text();
-        EditorViewModel next = new EditorViewModel(keys, background, () -> Instant.EPOCH);
+        EditorViewModel next = new EditorViewModel(keys, background, kit.clock());
         try (EditorPages nextPages = new EditorPages(next, background)) {
             next.restore(List.of(kept()));
             next.choose(Optional.of(Key.of("/k")));
@@ -108,7 +112,7 @@ class EditorPagesTest {
     }
 
     @Test
-    void aMergeThatIsGivenUpIsNotKept() {
+    void discardsCancelledMerge() {
         edit("/k", "mine\n", "base\n");
         editor.accept(List.of(new WatchUpdate.Changed(keys.put("/k", "theirs\n"))));
         pages.merge();
@@ -119,7 +123,7 @@ class EditorPagesTest {
     }
 
     @Test
-    void aPageThatClosesLeavesItsMergeInTheDraft() {
+    void closingKeepsMergeInDraft() {
         edit("/k", "mine\n", "base\n");
         editor.accept(List.of(new WatchUpdate.Changed(keys.put("/k", "theirs\n"))));
         pages.merge();
@@ -129,7 +133,7 @@ class EditorPagesTest {
     }
 
     @Test
-    void withoutAConflictThereIsNothingToMerge() {
+    void doesNotMergeWithoutConflict() {
         edit("/k", "mine");
         pages.merge();
         assertThat(page()).isInstanceOf(Page.Value.class);

@@ -5,28 +5,36 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.e3fx.app.fx.Background;
 import io.e3fx.app.fx.FxMailbox;
 import io.e3fx.app.keys.KeyNodes;
-import io.e3fx.app.session.FakeKeys;
+import io.e3fx.app.session.KitKeys;
 import io.e3fx.app.session.WatchUpdate;
-import io.e3fx.app.session.WriteResult;
+import io.e3fx.launcher.client.ApiVersion;
 import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
-import io.e3fx.launcher.client.Scheduler;
-import java.time.Instant;
+import io.e3fx.testkit.SentRequest;
+import io.e3fx.testkit.TestKit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 class EditorViewModelTest {
 
-    private final FakeKeys keys = new FakeKeys();
-    private final EditorViewModel editor = new EditorViewModel(
-            keys, new Background(Runnable::run, new FxMailbox(Scheduler.SYSTEM, Runnable::run)), () -> Instant.EPOCH);
+    @AutoClose
+    private final TestKit kit = new TestKit();
 
-    @Test
-    void aSaveReplacesWhatWasRead() {
+    private final KitKeys keys = new KitKeys(kit, ApiVersion.V3);
+    private final EditorViewModel editor = new EditorViewModel(
+            keys, new Background(Runnable::run, new FxMailbox(kit.clock(), Runnable::run)), kit.clock());
+
+    @ParameterizedTest
+    @EnumSource
+    void saveReplacesValue(ApiVersion api) {
+        keys.use(api);
         keys.put("/k", "old");
         editor.choose(Optional.of(Key.of("/k")));
         editor.edit();
@@ -37,12 +45,12 @@ class EditorViewModelTest {
     }
 
     @Test
-    void aDirectoryThatIsKnownIsNotAskedFor() {
+    void doesNotReadKnownDirectory() {
         KeyNode directory = KeyNodes.directory("/large", 3);
         EditorViewModel knowing = new EditorViewModel(
                 keys,
-                new Background(Runnable::run, new FxMailbox(Scheduler.SYSTEM, Runnable::run)),
-                () -> Instant.EPOCH,
+                new Background(Runnable::run, new FxMailbox(kit.clock(), Runnable::run)),
+                kit.clock(),
                 key -> Optional.of(directory).filter(known -> known.key().equals(key)));
         knowing.choose(Optional.of(Key.of("/large")));
         assertThat(knowing.stateProperty().get().shown()).contains(directory);
@@ -50,8 +58,10 @@ class EditorViewModelTest {
         assertThat(keys.takeReads()).containsExactly("/k");
     }
 
-    @Test
-    void aKeyThatWasChangedMeanwhileIsNotOverwritten() {
+    @ParameterizedTest
+    @EnumSource
+    void doesNotOverwriteConcurrentChange(ApiVersion api) {
+        keys.use(api);
         keys.put("/k", "old");
         editor.choose(Optional.of(Key.of("/k")));
         editor.edit();
@@ -66,7 +76,7 @@ class EditorViewModelTest {
     }
 
     @Test
-    void aRestoredDraftDoesNotOverwriteAnotherValueWithTheSameIndex() {
+    void restoredDraftDoesNotOverwriteOtherValueWithSameRevision() {
         editor.restore(List.of(draftOfAnotherHistory()));
         keys.put("/k", "theirs");
         editor.choose(Optional.of(Key.of("/k")));
@@ -81,10 +91,8 @@ class EditorViewModelTest {
     }
 
     @Test
-    void aRestoredDraftShowsAValueWithALowerIndexAsAConflict() {
-        FakeKeys before = new FakeKeys();
-        before.countFrom(100);
-        editor.restore(List.of(new Draft(before.put("/k", "lost").node(), Bytes.of("mine"))));
+    void restoredDraftConflictsWithLowerRevision() {
+        editor.restore(List.of(new Draft(KeyNodes.key("/k", "lost", 101), Bytes.of("mine"))));
         KeyNode now = keys.put("/k", "from the snapshot").node();
 
         editor.choose(Optional.of(Key.of("/k")));
@@ -93,26 +101,37 @@ class EditorViewModelTest {
         assertThat(editor.stateProperty().get()).isEqualTo(new EditState.Viewing(now));
     }
 
-    private static Draft draftOfAnotherHistory() {
-        return new Draft(new FakeKeys().put("/k", "lost").node(), Bytes.of("mine"));
+    private Draft draftOfAnotherHistory() {
+        return new Draft(new KitKeys(kit, ApiVersion.V3).put("/k", "lost").node(), Bytes.of("mine"));
     }
 
-    @Test
-    void anUnansweredSaveIsResolvedByReading() {
+    @ParameterizedTest
+    @EnumSource
+    void readsKeyAfterSaveWithUnknownOutcome(ApiVersion api) {
+        keys.use(api);
         keys.put("/k", "old");
         editor.choose(Optional.of(Key.of("/k")));
         editor.edit();
         editor.type(Bytes.of("mine"));
-        keys.answerNextWrite(new WriteResult.Unknown("lost"));
+        keys.traffic()
+                .beforeEach(SentRequest::isWrite, request -> request.member().disconnectClients());
+        keys.takeReads();
         editor.save();
         assertThat(editor.stateProperty().get())
                 .isInstanceOfSatisfying(
                         EditState.Editing.class,
-                        editing -> assertThat(editing.note()).isEqualTo(new EditState.Note.Unknown("lost")));
+                        editing -> assertThat(editing.note())
+                                .isInstanceOfSatisfying(
+                                        EditState.Note.Unknown.class,
+                                        unknown -> assertThat(unknown.details())
+                                                .contains(
+                                                        keys.member().endpoint().authority())));
+        assertThat(keys.takeReads()).containsExactly("/k");
+        assertThat(keys.value("/k")).contains("old");
     }
 
     @Test
-    void aDraftComesBackWithItsKey() {
+    void draftReturnsWithItsKey() {
         keys.put("/k", "old");
         keys.put("/other", "x");
         editor.choose(Optional.of(Key.of("/k")));
@@ -129,7 +148,8 @@ class EditorViewModelTest {
     }
 
     @Test
-    void bytesThatAreNoTextAreOverwrittenOnlyAfterAWarning() {
+    void warnsBeforeOverwritingLostBytes() {
+        keys.use(ApiVersion.V2);
         keys.put("/k", "a\uFFFD");
         editor.choose(Optional.of(Key.of("/k")));
         editor.edit();
@@ -143,7 +163,8 @@ class EditorViewModelTest {
     }
 
     @Test
-    void aSaveAfterAWarningStillComparesWithWhatWasRead() {
+    void saveAfterWarningIsStillGuarded() {
+        keys.use(ApiVersion.V2);
         keys.put("/k", "a\uFFFD");
         editor.choose(Optional.of(Key.of("/k")));
         editor.edit();
@@ -156,12 +177,13 @@ class EditorViewModelTest {
     }
 
     @Test
-    void aRemovedKeyWithBytesThatAreNoTextIsCreatedAgainAfterAWarning() {
+    void warnsBeforeRecreatingKeyWithLostBytes() {
+        keys.use(ApiVersion.V2);
         keys.put("/k", "old");
         editor.choose(Optional.of(Key.of("/k")));
         editor.edit();
         editor.type(Bytes.of("\uFFFD"));
-        editor.accept(List.of(new WatchUpdate.Changed(keys.remove("/k"))));
+        editor.accept(List.of(new WatchUpdate.Changed(keys.delete("/k"))));
         editor.createAgain();
         assertThat(keys.value("/k")).isEmpty();
         editor.saveAnyway();
@@ -169,18 +191,18 @@ class EditorViewModelTest {
     }
 
     @Test
-    void aDraftOfAKeyThatWasRemovedCanBeCreatedAgain() {
+    void recreatesDeletedKeyFromDraft() {
         keys.put("/k", "old");
         editor.choose(Optional.of(Key.of("/k")));
         editor.edit();
         editor.type(Bytes.of("mine"));
-        editor.accept(List.of(new WatchUpdate.Changed(keys.remove("/k"))));
+        editor.accept(List.of(new WatchUpdate.Changed(keys.delete("/k"))));
         editor.createAgain();
         assertThat(keys.value("/k")).contains("mine");
     }
 
     @Test
-    void whatIsOpenIsShownAtOnceWhenItIsChosenAgainAndFollowsTheWatchMeanwhile() {
+    void openKeyFollowsWatchAndIsShownWithoutLoading() {
         keys.put("/k", "old");
         keys.put("/other", "x");
         editor.choose(Optional.of(Key.of("/k")));
@@ -197,7 +219,7 @@ class EditorViewModelTest {
     }
 
     @Test
-    void whatIsClosedIsReadAnewUnlessItHasADraft() {
+    void reloadsClosedKeyUnlessItHasADraft() {
         keys.put("/k", "old");
         keys.put("/d", "old");
         keys.put("/other", "x");
@@ -218,7 +240,7 @@ class EditorViewModelTest {
     }
 
     @Test
-    void aSaveComparesWithWhatWasMergedAndLosesNobodysLine() {
+    void saveAfterMergeIsGuardedByMergedRevision() {
         keys.put("/k", "a\nb\nc\n");
         editor.choose(Optional.of(Key.of("/k")));
         editor.edit();

@@ -6,16 +6,16 @@ import io.e3fx.app.fx.Background;
 import io.e3fx.app.fx.FxExtension;
 import io.e3fx.app.fx.FxMailbox;
 import io.e3fx.app.fx.Texts;
-import io.e3fx.app.session.FakeKeys;
+import io.e3fx.app.session.KitKeys;
 import io.e3fx.app.session.WatchUpdate;
 import io.e3fx.app.value.ValueChoices;
 import io.e3fx.app.value.ValueContext;
+import io.e3fx.launcher.client.ApiVersion;
 import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.Event;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
-import io.e3fx.launcher.client.Scheduler;
-import java.time.Instant;
+import io.e3fx.testkit.TestKit;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -26,18 +26,21 @@ import javafx.scene.control.ListView;
 import javafx.scene.input.KeyCode;
 import javafx.stage.Stage;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.testfx.api.FxRobot;
 import org.testfx.framework.junit5.Start;
-import org.testfx.util.WaitForAsyncUtils;
 
 @ExtendWith(FxExtension.class)
 class EditorViewTest implements EditorActions {
 
-    private final FakeKeys keys = new FakeKeys();
-    private final Background background = new Background(Runnable::run, new FxMailbox(Scheduler.SYSTEM, Runnable::run));
-    private final EditorViewModel model = new EditorViewModel(keys, background, () -> Instant.EPOCH);
+    @AutoClose
+    private final TestKit kit = new TestKit();
+
+    private final KitKeys keys = new KitKeys(kit, ApiVersion.V3);
+    private final Background background = new Background(Runnable::run, new FxMailbox(kit.clock(), Runnable::run));
+    private final EditorViewModel model = new EditorViewModel(keys, background, kit.clock());
     private final FakeOwnChanges own = new FakeOwnChanges();
     private EditorView view;
 
@@ -55,7 +58,7 @@ class EditorViewTest implements EditorActions {
     }
 
     @Test
-    void whatTheDraftChangesIsShownBeforeItIsSaved(FxRobot robot) {
+    void showsDraftDiffBeforeSaving(FxRobot robot) {
         edit(robot, "a\nold\nc\n", "a\nnew\nc\n");
         robot.clickOn("#compare");
         ListView<?> lines = robot.lookup("#difference").queryListView();
@@ -67,7 +70,7 @@ class EditorViewTest implements EditorActions {
     }
 
     @Test
-    void theKeyboardGoesFromChangeToChange(FxRobot robot) {
+    void keyboardNavigatesBetweenChanges(FxRobot robot) {
         String many = "same\n".repeat(30);
         edit(robot, "a\n" + many + "b\n", "A\n" + many + "B\n");
         robot.interact(view::toggleComparison);
@@ -81,7 +84,7 @@ class EditorViewTest implements EditorActions {
     }
 
     @Test
-    void bothChangesAreMergedAndSavedSoThatNobodysLineIsLost(FxRobot robot) {
+    void mergesAndSavesBothChanges(FxRobot robot) {
         edit(robot, "1\nb\nc\nd\n2\n", "1 mine\nb\nc\nd\n2 mine\n");
         theyWrite(robot, "1 theirs\nb\nC\nd\n2 theirs\n");
         robot.clickOn("Merge\u2026");
@@ -97,7 +100,7 @@ class EditorViewTest implements EditorActions {
     }
 
     @Test
-    void theResultOfAMergeIsTypedInto(FxRobot robot) {
+    void mergeResultIsEditable(FxRobot robot) {
         edit(robot, "base\n", "mine\n");
         theyWrite(robot, "theirs\n");
         robot.clickOn("Merge\u2026").clickOn("#merge-result");
@@ -108,7 +111,7 @@ class EditorViewTest implements EditorActions {
     }
 
     @Test
-    void aMergeThatIsCancelledLeavesTheDraft(FxRobot robot) {
+    void cancelledMergeKeepsDraft(FxRobot robot) {
         edit(robot, "base\n", "mine\n");
         theyWrite(robot, "theirs\n");
         robot.clickOn("Merge\u2026").clickOn("#answer-THEIRS").clickOn("#cancel-merge");
@@ -117,7 +120,7 @@ class EditorViewTest implements EditorActions {
     }
 
     @Test
-    void whatWasThereAlreadyIsSaidAndNotWritten(FxRobot robot) {
+    void skipsSaveOfIdenticalValue(FxRobot robot) {
         edit(robot, "old", "same");
         theyWrite(robot, "same");
         keys.takeWrites();
@@ -127,7 +130,7 @@ class EditorViewTest implements EditorActions {
     }
 
     @Test
-    void findingInAComparisonGoesFromLineToLineAndLeavesTheHiddenValueAlone(FxRobot robot) {
+    void findInComparisonNavigatesLinesAndKeepsDraft(FxRobot robot) {
         edit(robot, "a\nb\nword\n", "A\nb\nword\nmy word\n");
         robot.clickOn("#compare");
         robot.interact(() -> view.shownFinder().orElseThrow().replace());
@@ -136,7 +139,7 @@ class EditorViewTest implements EditorActions {
                 .isFalse();
         robot.write("WORD");
         ListView<?> lines = robot.lookup("#difference").queryListView();
-        awaitCount(robot, "1 of 2");
+        assertThat(shown(robot)).contains("1 of 2");
         int first = lines.getSelectionModel().getSelectedIndex();
         robot.interact(() -> view.shownFinder().orElseThrow().next());
         assertThat(shown(robot)).contains("2 of 2");
@@ -152,64 +155,57 @@ class EditorViewTest implements EditorActions {
     }
 
     @Test
-    void whatIsReplacedDuringAMergeIsInItsResultAndNotInTheDraft(FxRobot robot) {
+    void replaceDuringMergeChangesOnlyTheResult(FxRobot robot) {
         edit(robot, "x\nb\nc\n", "x\nb\nc mine\n");
         theyWrite(robot, "x\nb\nc theirs\n");
         robot.clickOn("Merge\u2026").clickOn("#answer-BOTH");
         robot.interact(() -> view.shownFinder().orElseThrow().replace());
         robot.write("c ");
-        awaitCount(robot, "1 of 2");
+        assertThat(shown(robot)).contains("1 of 2");
         robot.clickOn("#find-replacement").write("d ").clickOn("#find-replace-all");
         robot.clickOn("#use-merged");
         assertThat(model.stateProperty().get().typed()).contains(Bytes.of("x\nb\nd mine\nd theirs\n"));
     }
 
-    private static void awaitCount(FxRobot robot, String count) {
-        long deadline = System.nanoTime() + 10_000_000_000L;
-        while (!shown(robot).contains(count) && System.nanoTime() < deadline) {
-            WaitForAsyncUtils.waitForFxEvents();
-        }
-        assertThat(shown(robot)).contains(count);
-    }
-
     @Test
-    void aChangeOfOnesOwnIsToldAsSuch(FxRobot robot) {
+    void attributesOwnChange(FxRobot robot) {
         edit(robot, "green", "red");
         own.note(keys.put("/k", "blue"), "with a request");
         robot.interact(model::reload);
         assertThat(shown(robot))
-                .contains("Modified by you at index 2", "Use new value")
+                .contains("Modified by you at index 3", "Use new value")
                 .contains("You set it to \u201cblue\u201d with a request. Your draft, based on"
                         + " \u201cgreen\u201d, is unchanged.");
     }
 
     @Test
-    void whoseChangeItIsMayBecomeKnownAfterTheChange(FxRobot robot) {
+    void attributesChangeOnceItsAuthorIsKnown(FxRobot robot) {
         edit(robot, "green", "red");
         Event event = keys.put("/k", "blue");
         robot.interact(() -> model.accept(List.of(new WatchUpdate.Changed(event))));
-        assertThat(shown(robot)).contains("Modified by another client at index 2");
+        assertThat(shown(robot)).contains("Modified by another client at index 3");
         robot.interact(() -> own.note(event, "with Undo"));
-        assertThat(shown(robot)).contains("Modified by you at index 2");
+        assertThat(shown(robot)).contains("Modified by you at index 3");
     }
 
     @Test
-    void aSaveThatOnesOwnChangeHasOvertakenBlamesNobodyElse(FxRobot robot) {
+    void attributesConflictWithOwnChange(FxRobot robot) {
         edit(robot, "green", "red");
         own.note(keys.put("/k", "blue"), "in an import");
         robot.clickOn("#save");
-        assertThat(shown(robot)).contains("Not saved: modified by you at index 2");
+        assertThat(shown(robot)).contains("Not saved: modified by you at index 3");
     }
 
     @Test
-    void aRemovalOfOnesOwnIsToldAsSuchEvenOfADirectoryAbove(FxRobot robot) {
+    void attributesOwnDeleteOfParentDirectory(FxRobot robot) {
+        keys.use(ApiVersion.V2);
         keys.put("/d/k", "green");
         robot.interact(() -> {
             model.choose(Optional.of(Key.of("/d/k")));
             model.edit();
             model.type(Bytes.of("red"));
         });
-        Event removal = keys.remove("/d");
+        Event removal = keys.deleteTree("/d");
         own.note(removal, "in a bulk delete");
         robot.interact(() -> model.accept(List.of(new WatchUpdate.Changed(removal))));
         assertThat(shown(robot))
@@ -218,7 +214,8 @@ class EditorViewTest implements EditorActions {
     }
 
     @Test
-    void nobodyIsBlamedForTheEndOfATimeToLive(FxRobot robot) {
+    void reportsExpiryWithoutAuthor(FxRobot robot) {
+        keys.use(ApiVersion.V2);
         edit(robot, "green", "red");
         Event end = keys.expire("/k");
         robot.interact(() -> model.accept(List.of(new WatchUpdate.Changed(end))));

@@ -6,37 +6,45 @@ import io.e3fx.app.editor.TtlViewModel.Notice;
 import io.e3fx.app.editor.TtlViewModel.Outcome;
 import io.e3fx.app.fx.Background;
 import io.e3fx.app.fx.FxMailbox;
-import io.e3fx.app.session.FakeKeys;
+import io.e3fx.app.session.KitKeys;
 import io.e3fx.app.session.WriteResult;
+import io.e3fx.launcher.client.ApiVersion;
 import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.Condition;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
-import io.e3fx.launcher.client.Scheduler;
 import io.e3fx.launcher.client.Ttl;
 import io.e3fx.launcher.client.Write;
+import io.e3fx.testkit.TestKit;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 class TtlViewModelTest {
 
-    private final FakeKeys keys = new FakeKeys();
+    @AutoClose
+    private final TestKit kit = new TestKit();
+
+    private final KitKeys keys = new KitKeys(kit, ApiVersion.V3);
     private final AtomicInteger reads = new AtomicInteger();
     private final List<Runnable> unconfirmed = new ArrayList<>();
     private final TtlViewModel model = new TtlViewModel(
             keys,
-            new Background(Runnable::run, new FxMailbox(Scheduler.SYSTEM, Runnable::run)),
-            () -> Instant.EPOCH.plusSeconds(20),
+            new Background(Runnable::run, new FxMailbox(kit.clock(), Runnable::run)),
+            kit.clock(),
             reads::incrementAndGet,
             (_, change) -> unconfirmed.add(change));
 
-    @Test
-    void aTimeIsSetByComparingAndWithTheValue() {
+    @ParameterizedTest
+    @EnumSource
+    void setsTtlWithCompareAndSwap(ApiVersion api) {
+        keys.use(api);
         KeyNode node = show("/k", Ttl.NONE);
         model.set(Duration.ofSeconds(60), Notice.TELL);
         assertThat(last())
@@ -46,8 +54,10 @@ class TtlViewModelTest {
     }
 
     @Test
-    void aQuietChangeSendsNoValue() {
+    void quietChangeSendsNoValue() {
+        keys.use(ApiVersion.V2);
         KeyNode node = show("/k", new Ttl.Seconds(60));
+        kit.clock().advance(Duration.ofSeconds(20));
         model.extend(Duration.ofSeconds(30), Notice.QUIET);
         assertThat(last())
                 .isEqualTo(new Write.Refresh(
@@ -55,7 +65,8 @@ class TtlViewModelTest {
     }
 
     @Test
-    void theTimeIsTakenAwayByComparing() {
+    void removesTtlWithCompareAndSwap() {
+        keys.use(ApiVersion.V2);
         KeyNode node = show("/k", new Ttl.Seconds(60));
         model.remove();
         assertThat(last())
@@ -64,7 +75,8 @@ class TtlViewModelTest {
     }
 
     @Test
-    void ofADirectoryNothingIsCompared() {
+    void directoryTtlIsNotGuarded() {
+        keys.use(ApiVersion.V2);
         keys.mkdir("/d");
         model.show(keys.node("/d").orElseThrow());
         model.set(Duration.ofSeconds(60), Notice.TELL);
@@ -75,8 +87,10 @@ class TtlViewModelTest {
         assertThat(last()).isEqualTo(new Write.UpdateDirectory(Key.of("/d"), Ttl.NONE));
     }
 
-    @Test
-    void aChangeMeanwhileIsToldAndReadAgain() {
+    @ParameterizedTest
+    @EnumSource
+    void reportsConflictAndReloads(ApiVersion api) {
+        keys.use(api);
         show("/k", Ttl.NONE);
         keys.put("/k", "theirs");
         model.set(Duration.ofSeconds(60), Notice.TELL);
@@ -89,7 +103,8 @@ class TtlViewModelTest {
     }
 
     @Test
-    void aValueWithLostBytesIsNotSentAgain() {
+    void doesNotResendValueWithLostBytes() {
+        keys.use(ApiVersion.V2);
         keys.put("/k", "\uFFFD");
         model.show(keys.node("/k").orElseThrow());
         model.set(Duration.ofSeconds(60), Notice.TELL);
@@ -101,7 +116,7 @@ class TtlViewModelTest {
     }
 
     @Test
-    void aPermanentKeyIsNotExtended() {
+    void doesNotExtendPermanentKey() {
         show("/k", Ttl.NONE);
         keys.takeWrites();
         model.extend(Duration.ofMinutes(1), Notice.QUIET);
@@ -109,19 +124,11 @@ class TtlViewModelTest {
     }
 
     @Test
-    void aLeasedKeyIsExtendedFromItsLastRenewalAfterAConfirmation() {
-        model.show(new KeyNode(
-                Key.of("/k"),
-                Optional.of(Bytes.of("v")),
-                false,
-                Optional.of(Instant.EPOCH),
-                Optional.empty(),
-                List.of(),
-                1,
-                1,
-                7,
-                1));
-        model.renewed(Instant.EPOCH.plusSeconds(120));
+    void extendsLeasedKeyFromLastRenewalAfterConfirmation() {
+        show("/k", new Ttl.Seconds(60));
+        keys.takeWrites();
+        model.renewed(kit.clock().instant().plusSeconds(120));
+        kit.clock().advance(Duration.ofSeconds(20));
         model.extend(Duration.ofSeconds(60), Notice.QUIET);
         model.set(Duration.ofSeconds(60), Notice.QUIET);
         model.putOn(8);

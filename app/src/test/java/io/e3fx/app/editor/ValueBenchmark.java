@@ -9,14 +9,16 @@ import io.e3fx.app.fx.Background;
 import io.e3fx.app.fx.FxExtension;
 import io.e3fx.app.fx.FxMailbox;
 import io.e3fx.app.fx.Texts;
-import io.e3fx.app.session.FakeKeys;
+import io.e3fx.app.session.KitKeys;
 import io.e3fx.app.shell.Settings;
 import io.e3fx.app.shell.Theme;
 import io.e3fx.app.value.ValueChoices;
 import io.e3fx.app.value.ValueContext;
+import io.e3fx.launcher.client.ApiVersion;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
 import io.e3fx.launcher.client.Scheduler;
+import io.e3fx.testkit.TestKit;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -30,6 +32,7 @@ import javafx.scene.Scene;
 import javafx.scene.input.KeyCode;
 import javafx.stage.Stage;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -50,9 +53,12 @@ class ValueBenchmark {
     private static final int SIZE = 1 << 20;
     private static final int GOAL_MILLIS = 100;
 
+    @AutoClose
+    private final TestKit kit = new TestKit();
+
     private final ExecutorService executor = Scheduler.SYSTEM.executor("test");
     private final Background background = new Background(executor, FxMailbox.onPulse());
-    private final FakeKeys keys = new FakeKeys();
+    private final KitKeys keys = new KitKeys(kit, ApiVersion.V3);
     private final EditorViewModel model = new EditorViewModel(keys, background, InstantSource.system());
     private final List<Stalls> all = new ArrayList<>();
     private EditorView view;

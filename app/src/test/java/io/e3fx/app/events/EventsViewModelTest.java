@@ -6,32 +6,37 @@ import io.e3fx.app.events.EventsViewModel.Past;
 import io.e3fx.app.fx.Background;
 import io.e3fx.app.fx.FxMailbox;
 import io.e3fx.app.keys.KeyNodes;
-import io.e3fx.app.session.FakeKeys;
+import io.e3fx.app.session.KitKeys;
 import io.e3fx.app.session.PastKeys;
 import io.e3fx.app.session.WatchUpdate;
+import io.e3fx.launcher.client.ApiVersion;
 import io.e3fx.launcher.client.Event;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyHistory.Coverage;
-import io.e3fx.launcher.client.Scheduler;
 import io.e3fx.launcher.client.Watch;
+import io.e3fx.testkit.TestKit;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 class EventsViewModelTest {
 
     private static final Coverage COVERAGE = new Coverage(2, 10, false, true);
 
+    @AutoClose
+    private final TestKit kit = new TestKit();
+
     private final List<Long> limits = new ArrayList<>();
-    private final Background background = new Background(Runnable::run, new FxMailbox(Scheduler.SYSTEM, Runnable::run));
+    private final Background background = new Background(Runnable::run, new FxMailbox(kit.clock(), Runnable::run));
     private final List<Event> history = new ArrayList<>();
     private final List<String> asked = new ArrayList<>();
-    private Instant now = Instant.EPOCH;
 
     @Test
-    void theHistoryIsReadWhenSomebodyLooksAndGoesOnWithWhatHappens() {
+    void loadsHistoryWhenShownAndAppendsEvents() {
         EventsViewModel model = withHistory();
         history.add(set("/a", 2));
         model.accept(List.of(new WatchUpdate.Reload(3), changed("/a", 4)));
@@ -44,7 +49,7 @@ class EventsViewModelTest {
     }
 
     @Test
-    void theHistoryIsReadAgainWhenSomethingWasMissed() {
+    void reloadsHistoryAfterGap() {
         EventsViewModel model = withHistory();
         model.watchedProperty().set(true);
         history.add(set("/missed", 7));
@@ -53,19 +58,20 @@ class EventsViewModelTest {
     }
 
     @Test
-    void withoutHistoryAnotherPlaceBeginsWithWhatWasSeenOfIt() {
-        EventsViewModel model = new EventsViewModel(Key.ROOT, Optional.empty(), background, () -> now);
+    void withoutHistoryNewScopeStartsWithSeenEvents() {
+        EventsViewModel model = new EventsViewModel(Key.ROOT, Optional.empty(), background, kit.clock());
         model.watchedProperty().set(true);
-        now = Instant.ofEpochSecond(10);
+        kit.clock().advance(Duration.ofSeconds(10));
+        Instant reloaded = kit.clock().instant();
         model.accept(List.of(new WatchUpdate.Reload(3), changed("/a/x", 4), changed("/b/x", 5)));
-        now = Instant.ofEpochSecond(20);
+        kit.clock().advance(Duration.ofSeconds(10));
         model.follow(Watch.subtree(Key.of("/a")));
         assertThat(keys(model)).containsExactly("/a/x");
-        assertThat(model.stateProperty().get().past()).isEqualTo(new Past.Untold(Instant.ofEpochSecond(10)));
+        assertThat(model.stateProperty().get().past()).isEqualTo(new Past.Untold(reloaded));
     }
 
     @Test
-    void whileItIsPausedNothingMovesAndNothingIsLost() {
+    void buffersEventsWhilePaused() {
         EventsViewModel model = withHistory();
         model.watchedProperty().set(true);
         model.pausedProperty().set(true);
@@ -90,13 +96,13 @@ class EventsViewModelTest {
     }
 
     private EventsViewModel withHistory() {
-        PastKeys past = new PastKeys(new FakeKeys(), (key, _, maxRevisions, sink) -> {
+        PastKeys past = new PastKeys(new KitKeys(kit, ApiVersion.V3), (key, _, maxRevisions, sink) -> {
             asked.add(key.toString());
             limits.add(maxRevisions);
             history.forEach(sink);
             return COVERAGE;
         });
-        return new EventsViewModel(Key.ROOT, Optional.of(past), background, () -> now);
+        return new EventsViewModel(Key.ROOT, Optional.of(past), background, kit.clock());
     }
 
     private static List<String> keys(EventsViewModel model) {

@@ -5,30 +5,34 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.e3fx.app.fx.Background;
 import io.e3fx.app.fx.FxMailbox;
 import io.e3fx.app.page.MarkedKeys;
-import io.e3fx.app.session.FakeKeys;
+import io.e3fx.app.session.KitKeys;
 import io.e3fx.app.session.WatchUpdate;
+import io.e3fx.launcher.client.ApiVersion;
 import io.e3fx.launcher.client.Event;
 import io.e3fx.launcher.client.Key;
-import io.e3fx.launcher.client.Scheduler;
+import io.e3fx.testkit.TestKit;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 class WatchedKeysViewModelTest {
 
-    private final FakeKeys keys = new FakeKeys();
+    @AutoClose
+    private final TestKit kit = new TestKit();
+
+    private final KitKeys keys = new KitKeys(kit, ApiVersion.V3);
     private final MarkedKeys marked = new MarkedKeys();
     private final Set<Long> own = new HashSet<>();
     private final WatchedKeysViewModel model = new WatchedKeysViewModel(
             marked,
             event -> own.contains(event.node().modRevision()),
             Duration.ZERO,
-            new Background(Runnable::run, new FxMailbox(Scheduler.SYSTEM, Runnable::run)),
-            () -> Instant.EPOCH);
+            new Background(Runnable::run, new FxMailbox(kit.clock(), Runnable::run)),
+            kit.clock());
 
     private void accept(Event... events) {
         model.accept(List.of(events).stream()
@@ -36,65 +40,65 @@ class WatchedKeysViewModelTest {
                 .toList());
     }
 
-    private List<String> told() {
+    private List<String> reported() {
         return model.unseenProperty().get().stream()
                 .map(seen -> seen.kind() + " " + seen.event().node().key())
                 .toList();
     }
 
     @Test
-    void whatOthersDoToAMarkedKeyOrBelowAMarkedDirectoryIsTold() {
+    void reportsChangesOfMarkedKeysAndDirectories() {
+        keys.use(ApiVersion.V2);
         marked.toggle(Key.of("/key"));
         marked.toggle(Key.of("/app"));
         accept(keys.put("/key", "1"), keys.put("/key2", "1"), keys.put("/app/in/it", "1"));
-        assertThat(told()).containsExactly("CREATED /app/in/it", "CREATED /key");
-        accept(keys.put("/key", "2"), keys.remove("/app"));
-        assertThat(told()).startsWith("DELETED /app", "CHANGED /key").hasSize(4);
+        assertThat(reported()).containsExactly("CREATED /app/in/it", "CREATED /key");
+        accept(keys.put("/key", "2"), keys.deleteTree("/app"));
+        assertThat(reported()).startsWith("DELETED /app", "CHANGED /key").hasSize(4);
         model.forget();
-        assertThat(told()).isEmpty();
+        assertThat(reported()).isEmpty();
         marked.toggle(Key.of("/key"));
         accept(keys.put("/key", "3"));
-        assertThat(told()).isEmpty();
+        assertThat(reported()).isEmpty();
     }
 
     @Test
-    void onesOwnChangesAreNotToldAlsoWhenTheirAnswersComeLate() {
+    void omitsOwnChangesEvenWithLateResponse() {
         marked.toggle(Key.of("/key"));
         Event early = keys.put("/key", "1");
         own.add(early.node().modRevision());
         accept(early);
-        assertThat(told()).isEmpty();
+        assertThat(reported()).isEmpty();
         Event late = keys.put("/key", "2");
         accept(late, keys.put("/key", "theirs"));
         own.add(late.node().modRevision());
         model.tell();
-        assertThat(told()).containsExactly("CHANGED /key");
+        assertThat(reported()).containsExactly("CHANGED /key");
     }
 
     @Test
-    void aChangeIsToldWhenItsAnswerWouldHaveCome() {
-        Instant[] now = {Instant.EPOCH};
+    void reportsChangeAfterPause() {
         WatchedKeysViewModel patient = new WatchedKeysViewModel(
                 marked,
                 event -> own.contains(event.node().modRevision()),
                 WatchedKeysViewModel.PAUSE,
-                new Background(_ -> {}, new FxMailbox(Scheduler.SYSTEM, Runnable::run)),
-                () -> now[0]);
+                new Background(_ -> {}, new FxMailbox(kit.clock(), Runnable::run)),
+                kit.clock());
         marked.toggle(Key.of("/key"));
         patient.accept(List.of(new WatchUpdate.Changed(keys.put("/key", "1"))));
         patient.tell();
         assertThat(patient.unseenProperty().get()).isEmpty();
-        now[0] = now[0].plus(WatchedKeysViewModel.PAUSE);
+        kit.clock().advance(WatchedKeysViewModel.PAUSE);
         patient.tell();
         assertThat(patient.unseenProperty().get()).hasSize(1);
     }
 
     @Test
-    void aStormIsBounded() {
+    void limitsReportedChanges() {
         marked.toggle(Key.of("/many"));
         accept(IntStream.rangeClosed(0, EventRing.MOST)
                 .mapToObj(number -> keys.put("/many/" + number, ""))
                 .toArray(Event[]::new));
-        assertThat(told()).hasSize(EventRing.MOST).doesNotContain("CREATED /many/0");
+        assertThat(reported()).hasSize(EventRing.MOST).doesNotContain("CREATED /many/0");
     }
 }

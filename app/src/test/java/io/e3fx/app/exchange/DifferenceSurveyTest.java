@@ -11,42 +11,43 @@ import io.e3fx.app.exchange.KeyDifference.Kind;
 import io.e3fx.app.fx.Texts;
 import io.e3fx.app.operations.OperationLimits;
 import io.e3fx.app.operations.Transfer;
-import io.e3fx.app.session.ClusterAccess;
-import io.e3fx.app.session.FakeKeys;
+import io.e3fx.app.session.KitKeys;
 import io.e3fx.launcher.client.ApiVersion;
 import io.e3fx.launcher.client.Bytes;
-import io.e3fx.launcher.client.Endpoint;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
+import io.e3fx.testkit.TestKit;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
-/** Differences on keyspaces in memory, and an end to them. */
+/** Finding and applying differences. */
 class DifferenceSurveyTest {
 
-    private static final ClusterAccess V2 =
-            ClusterAccess.of(List.of(Endpoint.parse("http://127.0.0.1:2379"))).with(ApiVersion.V2);
+    @AutoClose
+    private final TestKit kit = new TestKit();
 
-    private final FakeKeys here = new FakeKeys();
+    private final KitKeys here = new KitKeys(kit, ApiVersion.V3);
 
     @TempDir
     Path home;
 
-    private DifferenceSurvey survey(ClusterAccess access) {
-        return new DifferenceSurvey(here, access, OperationLimits.defaults(), InstantSource.system());
+    private DifferenceSurvey survey() {
+        return new DifferenceSurvey(here, here.access(), OperationLimits.defaults(), kit.clock());
     }
 
     private Differences ofFile(String name, String text, String directory, Scope scope) throws IOException {
         Path file = Files.writeString(home.resolve(name), text);
-        return found(survey(V2).ofFile(file, directory, scope, () -> false));
+        return found(survey().ofFile(file, directory, scope, () -> false));
     }
 
     private static Differences found(Result result) {
@@ -60,19 +61,22 @@ class DifferenceSurveyTest {
     }
 
     private TaskReport run(DifferenceRun run) {
-        return run.job(here, OperationLimits.defaults(), InstantSource.system()).run(new Job.Monitor() {
-            @Override
-            public boolean isCancelled() {
-                return false;
-            }
+        return kit.clock()
+                .call(() -> run.job(here, OperationLimits.defaults(), kit.clock())
+                        .run(new Job.Monitor() {
+                            @Override
+                            public boolean isCancelled() {
+                                return false;
+                            }
 
-            @Override
-            public void progress(int doneCount, int totalCount) {}
-        });
+                            @Override
+                            public void progress(int doneCount, int totalCount) {}
+                        }));
     }
 
     @Test
-    void aFileIsComparedWithADirectory() throws Exception {
+    void comparesFileWithDirectory() throws Exception {
+        here.use(ApiVersion.V2);
         here.put("/app/same", "1");
         here.put("/app/db/host", "old");
         here.put("/app/way", "a key");
@@ -94,8 +98,10 @@ class DifferenceSurveyTest {
         assertThat(differences.losses().names()).isEqualTo(Map.of(Loss.NO_VALUE, List.of("none")));
     }
 
-    @Test
-    void wholeKeysAreMovedOnlyIfTheyAreNotInTheDirectory() throws Exception {
+    @ParameterizedTest
+    @EnumSource
+    void prefixesAbsoluteKeysOnlyIfOutsideDirectory(ApiVersion api) throws Exception {
+        here.use(api);
         String text =
                 "{\"kvs\":[{\"key\":\"%s\"}]}".formatted(Bytes.of("/app/a").base64());
         assertThat(kinds(ofFile("a.json", text, "/app", Scope.THERE))).containsOnlyKeys("/app/a");
@@ -103,8 +109,10 @@ class DifferenceSurveyTest {
         assertThat(kinds(ofFile("a.json", text, "/copy", Scope.THERE))).containsOnlyKeys("/copy/app/a");
     }
 
-    @Test
-    void whatIsChosenIsMadeAndTheRestStays() throws Exception {
+    @ParameterizedTest
+    @EnumSource
+    void appliesOnlySelectedDifferences(ApiVersion api) throws Exception {
+        here.use(api);
         here.put("/app/a", "1");
         here.put("/app/b", "1");
         here.put("/app/c", "1");
@@ -117,8 +125,10 @@ class DifferenceSurveyTest {
         assertThat(here.value("/app/b")).contains("1");
     }
 
-    @Test
-    void whatHasChangedSinceItWasShownIsLeft() throws Exception {
+    @ParameterizedTest
+    @EnumSource
+    void keepsConcurrentChange(ApiVersion api) throws Exception {
+        here.use(api);
         here.put("/app/a", "1");
         Differences differences = ofFile("x.env", "a=2\n", "/app", Scope.THERE);
         here.put("/app/a", "theirs");
@@ -128,14 +138,15 @@ class DifferenceSurveyTest {
         assertThat(here.value("/app/a")).contains("theirs");
     }
 
-    @Test
-    void aDirectoryIsComparedWithTheWholeOfAnotherCluster() {
-        FakeKeys there = new FakeKeys();
+    @ParameterizedTest
+    @EnumSource
+    void comparesDirectoryWithRootOfAnotherCluster(ApiVersion api) {
+        here.use(api);
+        KitKeys there = new KitKeys(kit, ApiVersion.V3);
         there.put("/a/b", "1");
         here.put("/copy/a/b", "2");
         here.put("/copy/c", "3");
-        Result result = survey(V2)
-                .ofDirectory(
+        Result result = survey().ofDirectory(
                         there,
                         Transfer.Kind.TAKE_OVER,
                         new Transfer.Route(Key.ROOT, Key.of("/copy")),
@@ -146,7 +157,8 @@ class DifferenceSurveyTest {
     }
 
     @Test
-    void namesThatTheV2ApiWouldChangeAreLeftOut() throws Exception {
+    void skipsNamesThatV2WouldNormalize() throws Exception {
+        here.use(ApiVersion.V2);
         String text = "{\"a//b\":\"1\",\"../c\":\"2\",\"d\":\"3\",\"d/e\":\"4\"}";
         Differences differences = ofFile("a.json", text, "/app", Scope.THERE);
         assertThat(kinds(differences))
@@ -167,8 +179,10 @@ class DifferenceSurveyTest {
         assertThat(here.paths()).containsExactly("/app", "/app/d", "/app/d/e");
     }
 
-    @Test
-    void doesNotOfferToDeleteKeysThatAFileOmits() throws Exception {
+    @ParameterizedTest
+    @EnumSource
+    void doesNotOfferToDeleteKeysThatAFileOmits(ApiVersion api) throws Exception {
+        here.use(api);
         here.put("/app/list", "[1]");
         here.put("/app/mine", "x");
         assertThat(kinds(ofFile("a.json", "{\"list\":[1],\"k\":1}", "/app", Scope.BOTH)))
@@ -180,9 +194,9 @@ class DifferenceSurveyTest {
     }
 
     @Test
-    void aKeyOfTheV3ApiMayBeADirectoryToo() throws Exception {
+    void v3KeyMayAlsoBeDirectory() throws Exception {
         Path file = Files.writeString(home.resolve("a.json"), "{\"d\":\"3\",\"d/e\":\"4\"}");
-        Result result = survey(V2.with(ApiVersion.V3)).ofFile(file, "", Scope.THERE, () -> false);
+        Result result = survey().ofFile(file, "", Scope.THERE, () -> false);
         List<KeyNode> wanted = found(result).list().stream()
                 .map(one -> one.wanted().orElseThrow())
                 .toList();

@@ -9,28 +9,26 @@ import io.e3fx.app.fx.FxMailbox;
 import io.e3fx.app.fx.Texts;
 import io.e3fx.app.operations.OperationLimits;
 import io.e3fx.app.operations.Transfer;
-import io.e3fx.app.session.ClusterAccess;
-import io.e3fx.app.session.FakeKeys;
-import io.e3fx.launcher.client.Endpoint;
+import io.e3fx.app.session.KitKeys;
+import io.e3fx.launcher.client.ApiVersion;
 import io.e3fx.launcher.client.Key;
-import io.e3fx.launcher.client.Scheduler;
-import java.time.InstantSource;
+import io.e3fx.testkit.TestKit;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
-/** Which differences shall have an end. */
+/** Selecting the differences to apply. */
 class DifferencesViewModelTest {
 
-    private final FakeKeys here = new FakeKeys();
-    private final FakeKeys there = new FakeKeys();
+    @AutoClose
+    private final TestKit kit = new TestKit();
+
+    private final KitKeys here = new KitKeys(kit, ApiVersion.V3);
+    private final KitKeys there = new KitKeys(kit, ApiVersion.V3);
     private final DifferencesViewModel model =
-            new DifferencesViewModel(new Background(Runnable::run, new FxMailbox(Scheduler.SYSTEM, Runnable::run)));
+            new DifferencesViewModel(new Background(Runnable::run, new FxMailbox(kit.clock(), Runnable::run)));
 
     private void look() {
-        DifferenceSurvey survey = new DifferenceSurvey(
-                here,
-                ClusterAccess.of(Endpoint.parseList("http://127.0.0.1:2379")),
-                OperationLimits.defaults(),
-                InstantSource.system());
+        DifferenceSurvey survey = new DifferenceSurvey(here, here.access(), OperationLimits.defaults(), kit.clock());
         model.look(() -> survey.ofDirectory(
                 there,
                 Transfer.Kind.TAKE_OVER,
@@ -41,7 +39,7 @@ class DifferencesViewModelTest {
     }
 
     @Test
-    void whatIsHereAloneGoesOnlyWhenAPersonWantsThat() {
+    void deletesTargetOnlyKeysOnlyIfSelected() {
         there.put("/new", "1");
         there.put("/same", "1");
         here.put("/same", "1");
@@ -63,7 +61,7 @@ class DifferencesViewModelTest {
     }
 
     @Test
-    void whatWasShownCountsNoMoreWhenSomethingElseIsWanted() {
+    void forgetDiscardsDifferences() {
         there.put("/new", "1");
         look();
         model.forget();

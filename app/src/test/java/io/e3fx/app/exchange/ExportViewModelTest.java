@@ -7,17 +7,18 @@ import io.e3fx.app.exchange.ExportViewModel.State;
 import io.e3fx.app.exchange.ExportViewModel.Written;
 import io.e3fx.app.fx.Background;
 import io.e3fx.app.fx.FxMailbox;
-import io.e3fx.app.session.FakeKeys;
 import io.e3fx.app.session.KeyAccess;
 import io.e3fx.app.session.KeyScan;
+import io.e3fx.app.session.KitKeys;
 import io.e3fx.app.session.ReadResult;
 import io.e3fx.app.session.WriteResult;
+import io.e3fx.launcher.client.ApiVersion;
 import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
 import io.e3fx.launcher.client.Listing;
-import io.e3fx.launcher.client.Scheduler;
 import io.e3fx.launcher.client.Write;
+import io.e3fx.testkit.TestKit;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -25,25 +26,27 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** What is shown before a file is written, and what is in it then. */
+/** The preview of an export, and the file that it writes. */
 class ExportViewModelTest {
 
-    private final FakeKeys keys = new FakeKeys();
-    private final ExportViewModel model = model(keys);
+    @AutoClose
+    private final TestKit kit = new TestKit();
+
+    private final KitKeys keys = new KitKeys(kit, ApiVersion.V3);
+    private ExportViewModel model = model(keys.scan());
 
     @TempDir
     Path home;
 
-    private static ExportViewModel model(KeyAccess keys) {
+    private ExportViewModel model(KeyScan scan) {
         return new ExportViewModel(
-                new KeyScan(keys, Optional.empty()).selections(),
-                '/',
-                new Background(Runnable::run, new FxMailbox(Scheduler.SYSTEM, Runnable::run)));
+                scan.selections(), '/', new Background(Runnable::run, new FxMailbox(kit.clock(), Runnable::run)));
     }
 
     private State.Ready ready() {
@@ -52,13 +55,15 @@ class ExportViewModelTest {
     }
 
     private Written write(Path place) {
-        List<Written> told = new ArrayList<>();
-        model.write(place, told::add);
-        return told.getFirst();
+        List<Written> results = new ArrayList<>();
+        model.write(place, results::add);
+        return results.getFirst();
     }
 
     @Test
-    void namesAreThoseInTheDirectory() throws Exception {
+    void namesAreRelativeToDirectory() throws Exception {
+        keys.use(ApiVersion.V2);
+        model = model(keys.scan());
         keys.put("/app/db/host", "h");
         keys.put("/app/port", "1");
         keys.mkdir("/app/empty");
@@ -76,7 +81,7 @@ class ExportViewModelTest {
     }
 
     @Test
-    void severalKeysHaveTheNamesOfTheDirectoryThatAllAreIn() {
+    void namesAreRelativeToCommonParent() {
         keys.put("/app/a/x", "1");
         keys.put("/app/b", "2");
         model.formatProperty().set(FileFormat.FLAT_JSON);
@@ -107,7 +112,7 @@ class ExportViewModelTest {
     }
 
     @Test
-    void aFolderIsMadeAnewOrNotAtAll() throws Exception {
+    void doesNotOverwriteFolder() throws Exception {
         keys.put("/app/in/a", "1");
         model.formatProperty().set(FileFormat.FOLDER);
         model.read(List.of(Key.ROOT));
@@ -120,9 +125,7 @@ class ExportViewModelTest {
     @Test
     void thereIsNoLimitAndProgressIsReported() throws Exception {
         int count = FileLimits.MOST_KEYS + 2000;
-        for (int i = 0; i < count; i++) {
-            keys.put("/app/a/" + i, "");
-        }
+        keys.putMany(count, i -> "/app/a/" + i, "");
         List<State> states = new ArrayList<>();
         model.stateProperty().subscribe(state -> states.add(state));
         model.formatProperty().set(FileFormat.ENV);
@@ -154,8 +157,9 @@ class ExportViewModelTest {
 
     @Test
     void keysThatASecondMemberSendsAgainAreWrittenOnce() {
+        keys.use(ApiVersion.V2);
         keys.put("/app/a", "1");
-        ExportViewModel retried = model(new KeyAccess() {
+        KeyAccess listingTwice = new KeyAccess() {
             @Override
             public ReadResult list(Key directory, Listing listing) {
                 var _ = keys.list(directory, listing);
@@ -166,7 +170,8 @@ class ExportViewModelTest {
             public WriteResult write(Write write) {
                 throw new AssertionError();
             }
-        });
+        };
+        ExportViewModel retried = model(new KeyScan(listingTwice, Optional.empty()));
         retried.formatProperty().set(FileFormat.ENV);
         retried.read(List.of(Key.of("/app")));
         assertThat(retried.stateProperty().get())

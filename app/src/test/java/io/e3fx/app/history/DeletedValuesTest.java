@@ -3,50 +3,64 @@ package io.e3fx.app.history;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.session.Deletion.DeletedKey;
+import io.e3fx.app.session.KitKeys;
+import io.e3fx.app.session.Problem;
+import io.e3fx.launcher.client.ApiVersion;
+import io.e3fx.launcher.client.ErrorCode;
 import io.e3fx.launcher.client.Key;
+import io.e3fx.testkit.TestKit;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 class DeletedValuesTest {
 
-    private final FakeRevisions revisions = new FakeRevisions();
+    @AutoClose
+    private final TestKit kit = new TestKit();
+
+    private final KitKeys keys = new KitKeys(kit, ApiVersion.V3);
 
     @Test
     void eachKeyIsReadAtTheRevisionBeforeItsDeletion() throws Exception {
-        revisions.add(Map.of("/a", "a1", "/b", "b1"));
-        revisions.add(Map.of("/b", "b2"));
-        DeletedValues.Read read = (DeletedValues.Read) read(List.of(deleted("/b", 3, 2), deleted("/a", 2, 2)));
+        keys.putAll(Map.of("/a", "a1", "/b", "b1"));
+        keys.delete("/a");
+        keys.put("/b", "b2");
+        keys.delete("/b");
+        DeletedValues.Read read = (DeletedValues.Read) read(List.of(deleted("/b", 5, 2), deleted("/a", 3, 2)));
         assertThat(read.nodes()).map(node -> node.value().orElseThrow().text()).containsExactly("b2", "a1");
     }
 
     @Test
     void batchesAreBoundedByKeysAndBytes() throws Exception {
         Map<String, String> entries = new HashMap<>();
-        List<DeletedKey> keys = new ArrayList<>();
+        List<DeletedKey> deleted = new ArrayList<>();
         for (int i = 0; i < 133; i++) {
             entries.put("/" + i, "");
-            keys.add(deleted("/" + i, 2, i == 130 ? DeletedValues.MAX_BATCH_BYTES : 1));
+            deleted.add(deleted("/" + i, 3, i == 130 ? DeletedValues.MAX_BATCH_BYTES : 1));
         }
-        revisions.add(entries);
-        assertThat(read(keys)).isInstanceOf(DeletedValues.Read.class);
-        assertThat(revisions.batches()).containsExactly("128@1", "2@1", "1@1", "2@1");
+        keys.putAll(entries);
+        keys.cluster().deletePrefix("/");
+        assertThat(read(deleted)).isInstanceOf(DeletedValues.Read.class);
+        assertThat(ValueReads.take(keys.traffic(), "/")).containsExactly("128@2", "2@2", "1@2", "2@2");
     }
 
     @Test
     void aCompactionOrAMissingKeyYieldsNoValues() throws Exception {
-        revisions.add(Map.of("/a", "1", "/b", "1"));
-        revisions.add(Map.of("/b", "1"));
-        assertThat(read(List.of(deleted("/a", 2, 1), deleted("/c", 2, 1)))).isEqualTo(new DeletedValues.Incomplete());
-        revisions.compact(2);
-        assertThat(read(List.of(deleted("/b", 3, 1), deleted("/a", 2, 1))))
-                .isEqualTo(new DeletedValues.Failed(FakeRevisions.COMPACTED));
+        keys.putAll(Map.of("/a", "1", "/b", "1"));
+        keys.delete("/a");
+        keys.delete("/b");
+        assertThat(read(List.of(deleted("/a", 3, 1), deleted("/c", 3, 1)))).isEqualTo(new DeletedValues.Incomplete());
+        keys.cluster().compact(3);
+        assertThat(read(List.of(deleted("/b", 4, 1), deleted("/a", 3, 1))))
+                .matches(result -> result instanceof DeletedValues.Failed(Problem.Refused(var error))
+                        && error.is(ErrorCode.EVENT_INDEX_CLEARED));
     }
 
-    private DeletedValues read(List<DeletedKey> keys) throws InterruptedException {
-        return DeletedValues.read(revisions, keys, _ -> {});
+    private DeletedValues read(List<DeletedKey> deleted) throws InterruptedException {
+        return DeletedValues.read(keys.pastRevisions(), deleted, _ -> {});
     }
 
     private static DeletedKey deleted(String key, long revision, int valueBytes) {

@@ -6,12 +6,15 @@ import io.e3fx.app.fx.Background;
 import io.e3fx.app.fx.FxMailbox;
 import io.e3fx.app.history.RevisionViewModel.State;
 import io.e3fx.app.keys.KeyTreeViewModel;
+import io.e3fx.app.session.KitKeys;
+import io.e3fx.launcher.client.ApiVersion;
 import io.e3fx.launcher.client.Key;
-import io.e3fx.launcher.client.Scheduler;
+import io.e3fx.testkit.TestKit;
 import java.util.ArrayDeque;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,26 +25,30 @@ class RevisionViewModelTest {
     private static final Key DIRECTORY = Key.of("/d");
     private static final Key KEY = Key.of("/d/a");
 
-    private final FakeRevisions revisions = new FakeRevisions();
+    @AutoClose
+    private final TestKit kit = new TestKit();
+
+    private final KitKeys keys = new KitKeys(kit, ApiVersion.V3);
     private final Queue<Runnable> work = new ArrayDeque<>();
     private final RevisionViewModel model = new RevisionViewModel(
-            revisions,
+            keys.pastRevisions(),
             Key.ROOT,
             KEY,
-            new Background(work::add, new FxMailbox(Scheduler.SYSTEM, Runnable::run)),
+            new Background(work::add, new FxMailbox(kit.clock(), Runnable::run)),
             Object::toString);
 
+    /** Revisions 2 to 4. */
     @BeforeEach
     void addRevisions() {
-        revisions.add(Map.of("/d/a", "first", "/e/b", "1"));
-        revisions.add(Map.of("/e/b", "1"));
-        revisions.add(Map.of("/d/a", "third", "/e/b", "1"));
+        keys.putAll(Map.of("/d/a", "first", "/e/b", "1"));
+        keys.delete("/d/a");
+        keys.put("/d/a", "third");
     }
 
     @Test
     void theSelectionAndOpenDirectoriesSurviveARevisionThatLacksThem() {
         open(0);
-        assertThat(model.stateProperty().get().revision()).isEqualTo(3);
+        assertThat(model.stateProperty().get().revision()).isEqualTo(4);
         assertThat(value()).isEqualTo("third");
         step(-1);
         assertThat(tree().treeProperty().get().entry(DIRECTORY)).isEmpty();
@@ -53,48 +60,48 @@ class RevisionViewModelTest {
 
     @Test
     void aCollapsedDirectoryIsNotReadAgain() {
-        open(3);
+        open(4);
         tree().close(DIRECTORY);
-        open(1);
+        open(2);
         assertThat(tree().treeProperty().get().loadedDirectories()).containsExactly(Key.ROOT);
         assertThat(model.valueProperty().get()).isEqualTo(new PastValue.None());
     }
 
     @Test
     void onlyTheLastOfSeveralStepsIsRead() {
-        open(3);
-        revisions.batches().clear();
+        open(4);
+        keys.traffic().takeRequests();
         model.step(-1);
         step(-1);
-        assertThat(revisions.batches()).containsExactly("1@1");
+        assertThat(ValueReads.take(keys.traffic(), "/d/")).containsExactly("1@2");
     }
 
     @Test
     void anUnavailableRevisionNamesTheNearestAvailableOne() {
-        revisions.compact(2);
-        open(1);
-        assertThat(model.stateProperty().get()).isEqualTo(new State.Compacted(1, 2));
-        open(4);
-        assertThat(model.stateProperty().get()).isEqualTo(new State.Future(4, 3));
+        keys.cluster().compact(3);
+        open(2);
+        assertThat(model.stateProperty().get()).isEqualTo(new State.Compacted(2, 3));
+        open(5);
+        assertThat(model.stateProperty().get()).isEqualTo(new State.Future(5, 4));
     }
 
     @Test
     void aCompactionIsReportedWhenADirectoryIsOpened() {
-        open(1);
-        revisions.compact(3);
+        open(2);
+        keys.cluster().compact(4);
         tree().open(Key.of("/e"));
         finish();
-        assertThat(model.stateProperty().get()).isEqualTo(new State.Compacted(1, 3));
+        assertThat(model.stateProperty().get()).isEqualTo(new State.Compacted(2, 4));
     }
 
     @Test
     void aCompactionIsReportedWhenAValueIsRead() {
-        open(1);
+        open(2);
         tree().select(Optional.empty());
-        revisions.compact(2);
+        keys.cluster().compact(3);
         tree().select(Optional.of(KEY));
         finish();
-        assertThat(model.stateProperty().get()).isEqualTo(new State.Compacted(1, 2));
+        assertThat(model.stateProperty().get()).isEqualTo(new State.Compacted(2, 3));
         assertThat(model.valueProperty().get()).isEqualTo(new PastValue.None());
     }
 
@@ -106,7 +113,7 @@ class RevisionViewModelTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "0", "-3", "1.5", "1.50", "abc", "99999999999999999999"})
-    void otherTextIsNoRevision(String typed) {
+    void rejectsOtherText(String typed) {
         assertThat(RevisionViewModel.parse(typed)).isEmpty();
     }
 

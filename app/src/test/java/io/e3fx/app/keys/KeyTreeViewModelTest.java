@@ -1,20 +1,20 @@
 package io.e3fx.app.keys;
 
-import static io.e3fx.app.keys.KeyNodes.expiring;
-import static io.e3fx.app.keys.KeyNodes.set;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.fx.Background;
 import io.e3fx.app.fx.FxMailbox;
-import io.e3fx.app.session.FakeKeys;
-import io.e3fx.app.session.Problem;
+import io.e3fx.app.session.KitKeys;
 import io.e3fx.app.session.WatchUpdate;
+import io.e3fx.launcher.client.ApiVersion;
 import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.Endpoint;
 import io.e3fx.launcher.client.Key;
-import io.e3fx.launcher.client.Scheduler;
 import io.e3fx.launcher.client.Ttl;
 import io.e3fx.launcher.client.Write;
+import io.e3fx.testkit.SentRequest;
+import io.e3fx.testkit.TestKit;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -23,16 +23,20 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 class KeyTreeViewModelTest {
 
-    private final FakeKeys keys = new FakeKeys();
+    @AutoClose
+    private final TestKit kit = new TestKit();
+
+    private final KitKeys keys = new KitKeys(kit, ApiVersion.V3);
     private final KeyTreeViewModel model = new KeyTreeViewModel(
-            keys, new Background(Runnable::run, new FxMailbox(Scheduler.SYSTEM, Runnable::run)), Object::toString);
+            keys, new Background(Runnable::run, new FxMailbox(kit.clock(), Runnable::run)), Object::toString);
 
     @Test
-    void aDirectoryIsReadWhenItIsOpenedAndNotAgain() {
+    void readsDirectoryOnlyWhenFirstOpened() {
         keys.put("/d/a", "1");
         model.open(Key.ROOT);
         assertThat(keys.takeReads()).containsExactly("/");
@@ -45,7 +49,7 @@ class KeyTreeViewModelTest {
     }
 
     @Test
-    void aTreeOfADirectoryShowsAndReadsNothingAboveOrBesideIt() {
+    void subtreeShowsAndReadsNothingOutside() {
         keys.put("/app/d/a", "1");
         keys.put("/other", "2");
         KeyTreeViewModel app = treeOf("/app");
@@ -64,13 +68,14 @@ class KeyTreeViewModelTest {
     }
 
     @Test
-    void aTreeOfADirectoryThatIsNotThereYetOrNoLongerFollowsItsComing() {
+    void subtreeFollowsCreationAndDeletionOfItsRoot() {
+        keys.use(ApiVersion.V2);
         KeyTreeViewModel app = treeOf("/app");
         app.open(Key.of("/app"));
         assertThat(lines(app)).hasSize(2);
         app.accept(List.of(new WatchUpdate.Changed(keys.put("/app/a", "1"))));
         assertThat(lines(app)).containsExactly("/app", "/app/a");
-        app.accept(List.of(new WatchUpdate.Changed(keys.remove("/app"))));
+        app.accept(List.of(new WatchUpdate.Changed(keys.deleteTree("/app"))));
         assertThat(lines(app)).hasSize(2).startsWith("/app").doesNotContain("/app/a");
         app.accept(List.of(new WatchUpdate.Changed(keys.put("/app/b", "1"))));
         assertThat(lines(app)).containsExactly("/app", "/app/b");
@@ -81,7 +86,7 @@ class KeyTreeViewModelTest {
                 Key.of(top),
                 true,
                 keys,
-                new Background(Runnable::run, new FxMailbox(Scheduler.SYSTEM, Runnable::run)),
+                new Background(Runnable::run, new FxMailbox(kit.clock(), Runnable::run)),
                 Object::toString);
     }
 
@@ -96,7 +101,7 @@ class KeyTreeViewModelTest {
     }
 
     @Test
-    void aGapReadsAllThatIsLoadedAndKeepsWhatIsOpenAndChosen() {
+    void gapReloadsDirectoriesAndKeepsExpansionAndSelection() {
         keys.put("/d/e/a", "1");
         model.reveal(Key.of("/d/e/a"));
         keys.takeReads();
@@ -116,7 +121,7 @@ class KeyTreeViewModelTest {
         List<Freshness> states = new ArrayList<>();
         model.freshnessProperty().subscribe((_, now) -> states.add(now));
 
-        keys.failNextRead(new Problem.Unreachable("timeout"));
+        keys.traffic().refuseNext(SentRequest::isRead);
         model.accept(List.of(new WatchUpdate.Reload(keys.etcdIndex())));
         assertThat(states).doesNotContain(Freshness.CURRENT).endsWith(Freshness.OUTDATED);
 
@@ -128,60 +133,59 @@ class KeyTreeViewModelTest {
 
     @Test
     void aTreeIsReloadingUntilTheResponseArrives() {
-        Deque<Runnable> answers = new ArrayDeque<>();
-        KeyTreeViewModel slow = slowModel(answers);
+        Deque<Runnable> responses = new ArrayDeque<>();
+        KeyTreeViewModel slow = slowModel(responses);
         slow.open(Key.ROOT);
-        answers.remove().run();
+        responses.remove().run();
         slow.accept(List.of(new WatchUpdate.Reload(keys.etcdIndex())));
         assertThat(slow.freshnessProperty().get()).isEqualTo(Freshness.RELOADING);
-        answers.remove().run();
+        responses.remove().run();
         assertThat(slow.freshnessProperty().get()).isEqualTo(Freshness.CURRENT);
     }
 
     @Test
-    void aDirectoryWhoseReadingAGapOvertakesIsReadAgain() {
-        Deque<Runnable> answers = new ArrayDeque<>();
-        KeyTreeViewModel slow = slowModel(answers);
+    void gapDuringReadRestartsIt() {
+        Deque<Runnable> responses = new ArrayDeque<>();
+        KeyTreeViewModel slow = slowModel(responses);
         keys.put("/a", "1");
         slow.open(Key.ROOT);
         keys.put("/b", "2");
         slow.accept(List.of(new WatchUpdate.Reload(keys.etcdIndex())));
-        answers.remove().run();
+        responses.remove().run();
         assertThat(lines(slow)).containsExactly("/", "///remark");
-        answers.remove().run();
+        responses.remove().run();
         assertThat(lines(slow)).containsExactly("/", "/a", "/b");
-        assertThat(answers).isEmpty();
+        assertThat(responses).isEmpty();
     }
 
     @Test
-    void aDirectoryReadForTheFirstTimeDuringAGapIsReadAgain() {
-        Deque<Runnable> answers = new ArrayDeque<>();
-        KeyTreeViewModel slow = slowModel(answers);
+    void gapDuringFirstReadOfSubdirectoryRestartsIt() {
+        Deque<Runnable> responses = new ArrayDeque<>();
+        KeyTreeViewModel slow = slowModel(responses);
         keys.put("/d/a", "1");
         slow.open(Key.ROOT);
-        answers.remove().run();
+        responses.remove().run();
         slow.open(Key.of("/d"));
         keys.put("/d/b", "2");
         slow.accept(List.of(new WatchUpdate.Reload(keys.etcdIndex())));
-        while (!answers.isEmpty()) {
-            answers.remove().run();
+        while (!responses.isEmpty()) {
+            responses.remove().run();
         }
         assertThat(lines(slow)).containsExactly("/", "/d", "/d/a", "/d/b");
     }
 
     @Test
-    void aRemovedDirectoryIsNoLongerOpen() {
+    void deletedDirectoryIsClosed() {
+        keys.use(ApiVersion.V2);
         keys.put("/d/a", "1");
         model.open(Key.ROOT);
         model.open(Key.of("/d"));
-        keys.deleteDirectory("/d");
-        model.accept(List.of(
-                new WatchUpdate.Changed(KeyNodes.removal(io.e3fx.launcher.client.Action.DELETE, "/d", true, 50))));
+        model.accept(List.of(new WatchUpdate.Changed(keys.deleteTree("/d"))));
         assertThat(model.isOpen(Key.of("/d"))).isFalse();
     }
 
     @Test
-    void anEmptyFilteredDirectorySaysSo() {
+    void showsPlaceholderWhenFilterMatchesNothing() {
         keys.put("/a", "1");
         model.open(Key.ROOT);
         model.filterProperty().set("zzz");
@@ -191,7 +195,7 @@ class KeyTreeViewModelTest {
     }
 
     @Test
-    void aFilterSaysWhetherThereIsMoreThatWasNotRead() {
+    void filterReportsUnloadedDirectories() {
         keys.put("/closed/wanted", "1");
         model.open(Key.ROOT);
         model.filterProperty().set("want");
@@ -202,7 +206,7 @@ class KeyTreeViewModelTest {
     }
 
     @Test
-    void theFilterOpensWhatLeadsToAMatchAndClosesItAgain() {
+    void filterExpandsPathsToMatchesTemporarily() {
         keys.put("/d/e/Wanted", "1");
         keys.put("/d/other", "1");
         model.reveal(Key.of("/d/e/Wanted"));
@@ -217,7 +221,7 @@ class KeyTreeViewModelTest {
     }
 
     @Test
-    void aDirectoryThatFitsShowsAllThatIsInIt() {
+    void matchingDirectoryShowsAllContents() {
         keys.put("/wanted/e/a", "1");
         keys.put("/other", "1");
         model.reveal(Key.of("/wanted/e/a"));
@@ -226,63 +230,65 @@ class KeyTreeViewModelTest {
     }
 
     @Test
-    void readingCanBeGivenUpAndTakenUpAgain() {
-        Deque<Runnable> answers = new ArrayDeque<>();
-        KeyTreeViewModel slow = slowModel(answers);
+    void readCanBeCancelledAndRetried() {
+        Deque<Runnable> responses = new ArrayDeque<>();
+        KeyTreeViewModel slow = slowModel(responses);
         keys.put("/a", "1");
         slow.open(Key.ROOT);
         assertThat(slow.cancel(Key.ROOT)).isTrue();
-        answers.remove().run();
+        responses.remove().run();
         assertThat(slow.linesProperty().get().get(1).row())
                 .isEqualTo(new TreeRow.Nothing(Key.ROOT, TreeRow.Reason.CANCELLED));
         slow.retry(slow.linesProperty().get().get(1).row());
-        answers.remove().run();
+        responses.remove().run();
         assertThat(lines(slow)).containsExactly("/", "/a");
         assertThat(slow.cancel(Key.ROOT)).isFalse();
     }
 
     @Test
-    void aHiddenKeyThatWasGoneToIsShownAndStaysOverAReload() {
+    void revealedHiddenKeySurvivesReload() {
+        keys.use(ApiVersion.V2);
         keys.put("/d/_hidden", "1");
         keys.put("/d/a", "1");
         model.reveal(Key.of("/d/_hidden"));
         assertThat(lines(model)).containsExactly("/", "/d", "/d/_hidden", "/d/a");
         model.accept(List.of(new WatchUpdate.Reload(keys.etcdIndex())));
         assertThat(lines(model)).containsExactly("/", "/d", "/d/_hidden", "/d/a");
-        keys.remove("/d/_hidden");
-        model.tick(Instant.EPOCH);
+        keys.delete("/d/_hidden");
+        model.tick(kit.clock().instant());
         assertThat(lines(model)).containsExactly("/", "/d", "/d/a");
     }
 
     @Test
-    void whereNoKeysAreHiddenAnUnderscoreKeyIsNotKeptOrReadAgain() {
+    void underscoreKeyIsOrdinaryInV3() {
         List<Runnable> reads = new ArrayList<>();
-        Background background = new Background(reads::add, new FxMailbox(Scheduler.SYSTEM, Runnable::run));
+        Background background = new Background(reads::add, new FxMailbox(kit.clock(), Runnable::run));
         KeyTreeViewModel plain = new KeyTreeViewModel(Key.ROOT, false, keys, background, Object::toString);
         keys.put("/a", "1");
         plain.reveal(Key.of("/_gone"));
         reads.removeFirst().run();
         plain.accept(List.of(new WatchUpdate.Changed(keys.put("/_gone", "1"))));
-        plain.tick(Instant.EPOCH);
+        plain.tick(kit.clock().instant());
         assertThat(lines(plain)).contains("/_gone");
         assertThat(reads).isEmpty();
 
-        keys.remove("/_gone");
+        keys.delete("/_gone");
         plain.reload(Key.ROOT);
         reads.removeFirst().run();
         assertThat(lines(plain)).containsExactly("/", "/a");
     }
 
     @Test
-    void aKeyWhoseTimeRanOutWithoutAnEventIsReadAgain() {
-        Instant end = Instant.parse("2026-01-01T00:00:00Z");
+    void rereadsOverdueKeyWithoutEvent() {
+        keys.use(ApiVersion.V2);
+        Duration ttl = Duration.ofSeconds(5);
+        Instant end = kit.clock().instant().plus(ttl);
         model.open(Key.ROOT);
         model.accept(List.of(
-                new WatchUpdate.Changed(set(expiring("/gone", "v", 1, end))),
-                new WatchUpdate.Changed(set(expiring("/refreshed", "v", 2, end)))));
-        for (int times = 0; times < 3; times++) {
-            keys.put("/refreshed", "v");
-        }
+                new WatchUpdate.Changed(keys.put("/gone", "v", ttl)),
+                new WatchUpdate.Changed(keys.put("/refreshed", "v", ttl))));
+        keys.put("/refreshed", "v");
+        kit.clock().advance(ttl.plusSeconds(1));
         model.tick(end.plusSeconds(1));
         assertThat(lines(model)).containsExactly("/", "/gone", "/refreshed");
         model.tick(end.plusSeconds(3));
@@ -296,23 +302,25 @@ class KeyTreeViewModelTest {
     }
 
     @Test
-    void aKeyWhoseTimeIsRenewedAgainAndAgainIsReadEachTimeItRunsOut() {
+    void rereadsRefreshedKeyWheneverOverdue() {
+        keys.use(ApiVersion.V2);
         keys.write(new Write.Set(Key.of("/kept"), Bytes.of("v"), new Ttl.Seconds(5)));
         model.open(Key.ROOT);
         for (int end = 10; end <= 20; end += 5) {
             keys.write(new Write.Refresh(Key.of("/kept"), new Ttl.Seconds(end), Optional.empty()));
-            model.tick(Instant.EPOCH.plusSeconds(end - 2));
+            model.tick(kit.clock().instant().plusSeconds(end - 2));
             assertThat(model.treeProperty()
                             .get()
                             .entry(Key.of("/kept"))
                             .orElseThrow()
                             .expiration())
-                    .contains(Instant.EPOCH.plusSeconds(end));
+                    .contains(kit.clock().instant().plusSeconds(end));
         }
     }
 
     @Test
-    void aChangeOfOursThatNoWatchTellsDoesNotHideThoseBeforeIt() {
+    void silentChangeDoesNotHideEarlierEvents() {
+        keys.use(ApiVersion.V2);
         keys.put("/a", "1");
         model.open(Key.ROOT);
         WatchUpdate before = new WatchUpdate.Changed(keys.put("/b", "2"));
@@ -320,12 +328,12 @@ class KeyTreeViewModelTest {
         assertThat(lines(model)).containsExactly("/", "/_mine", "/a");
         model.accept(List.of(before));
         assertThat(lines(model)).containsExactly("/", "/_mine", "/a", "/b");
-        model.acceptSilent(keys.remove("/_mine"));
+        model.acceptSilent(keys.delete("/_mine"));
         assertThat(lines(model)).containsExactly("/", "/a", "/b");
     }
 
     @Test
-    void aRangeFollowsTheVisibleLinesAndTheLastOneChosenIsShown() {
+    void rangeSelectionFollowsVisibleLines() {
         keys.put("/a", "1");
         keys.put("/b", "1");
         keys.put("/c", "1");
@@ -336,15 +344,15 @@ class KeyTreeViewModelTest {
         assertThat(model.selectedProperty().get()).contains(Key.of("/c"));
         model.choose(KeyNodes.line("/b"), KeyTreeViewModel.Choice.TOGGLE);
         assertThat(model.selectedKeys()).containsExactly(Key.of("/a"), Key.of("/c"));
-        model.accept(List.of(new WatchUpdate.Changed(keys.remove("/a"))));
+        model.accept(List.of(new WatchUpdate.Changed(keys.delete("/a"))));
         assertThat(model.selectedKeys()).containsExactly(Key.of("/c"));
         model.chooseSiblings();
         assertThat(model.selectedKeys()).containsExactly(Key.of("/b"), Key.of("/c"));
     }
 
     @Test
-    void moreThanTheMostAreNotChosenAndTheRestIsCounted() {
-        IntStream.rangeClosed(0, Selection.MOST_KEYS).forEach(i -> keys.put("/d/k%05d".formatted(i), "v"));
+    void limitsSelectionAndCountsRemainder() {
+        keys.putMany(Selection.MOST_KEYS + 1, i -> "/d/k%05d".formatted(i), "v");
         model.open(Key.ROOT);
         model.open(Key.of("/d"));
         model.choose(KeyNodes.line("/d/k00000"), KeyTreeViewModel.Choice.ONLY);
@@ -384,9 +392,9 @@ class KeyTreeViewModelTest {
                 .count();
     }
 
-    /** Reads at once, but its answers arrive when they are run. */
-    private KeyTreeViewModel slowModel(Deque<Runnable> answers) {
+    /** Reads at once, but its responses arrive when they are run. */
+    private KeyTreeViewModel slowModel(Deque<Runnable> responses) {
         return new KeyTreeViewModel(
-                keys, new Background(Runnable::run, new FxMailbox(Scheduler.SYSTEM, answers::add)), Object::toString);
+                keys, new Background(Runnable::run, new FxMailbox(kit.clock(), responses::add)), Object::toString);
     }
 }

@@ -6,12 +6,12 @@ import io.e3fx.app.fx.Background;
 import io.e3fx.app.fx.FxExtension;
 import io.e3fx.app.fx.FxMailbox;
 import io.e3fx.app.fx.Texts;
-import io.e3fx.app.session.FakeKeys;
+import io.e3fx.app.session.KitKeys;
+import io.e3fx.launcher.client.ApiVersion;
 import io.e3fx.launcher.client.Key;
-import io.e3fx.launcher.client.Scheduler;
+import io.e3fx.testkit.TestKit;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.IntStream;
 import javafx.scene.AccessibleAction;
 import javafx.scene.AccessibleAttribute;
 import javafx.scene.AccessibleRole;
@@ -25,11 +25,11 @@ import javafx.scene.input.MouseButton;
 import javafx.scene.input.MouseEvent;
 import javafx.scene.input.ScrollEvent;
 import javafx.stage.Stage;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.testfx.api.FxRobot;
 import org.testfx.framework.junit5.Start;
-import org.testfx.util.WaitForAsyncUtils;
 
 @ExtendWith(FxExtension.class)
 class LinesPaneTest {
@@ -37,17 +37,24 @@ class LinesPaneTest {
     private static final int KEYS = 200;
     private static final int HEIGHT = 280;
 
-    private final FakeKeys keys = new FakeKeys();
+    @AutoClose
+    private final TestKit kit = new TestKit();
+
+    private final KitKeys keys = new KitKeys(kit, ApiVersion.V3);
     private final KeyTreeViewModel model = new KeyTreeViewModel(
-            keys, new Background(Runnable::run, new FxMailbox(Scheduler.SYSTEM, Runnable::run)), Object::toString);
+            Key.ROOT,
+            false,
+            keys,
+            new Background(Runnable::run, new FxMailbox(kit.clock(), Runnable::run)),
+            Object::toString);
     private ContextMenu menu;
     private KeyTreeView view;
     private LinesPane lines;
 
     @Start
     void start(Stage stage) {
-        IntStream.range(0, KEYS).forEach(i -> keys.put("/k%03d".formatted(i), "v"));
-        view = new KeyTreeView(model, Texts.load(), Scheduler.SYSTEM);
+        keys.putMany(KEYS, i -> "/k%03d".formatted(i), "v");
+        view = new KeyTreeView(model, Texts.load(), kit.clock());
         menu = new ContextMenu(new MenuItem("something"));
         view.setMenu(menu);
         lines = view.control();
@@ -59,13 +66,13 @@ class LinesPaneTest {
     }
 
     @Test
-    void thereAreOnlyAsManyCellsAsLinesInSight(FxRobot robot) {
+    void createsCellsOnlyForVisibleLines(FxRobot robot) {
         robot.push(KeyCode.END).push(KeyCode.HOME).push(KeyCode.PAGE_DOWN);
         assertThat(lines.getChildrenUnmodifiable()).hasSizeLessThanOrEqualTo(HEIGHT / 24 + 3);
     }
 
     @Test
-    void theLineOfTheKeyboardComesIntoSight(FxRobot robot) {
+    void scrollsToKeyboardCursor(FxRobot robot) {
         robot.push(KeyCode.END);
         assertThat(shown().getLast()).isEqualTo("/k199");
         robot.push(KeyCode.PAGE_UP);
@@ -77,54 +84,50 @@ class LinesPaneTest {
     }
 
     @Test
-    void shiftExtendsAndTheShortcutKeyAddsToWhatIsChosen(FxRobot robot) {
-        robot.push(KeyCode.DOWN)
-                .press(KeyCode.SHIFT)
-                .push(KeyCode.DOWN)
-                .push(KeyCode.DOWN)
-                .release(KeyCode.SHIFT);
-        assertThat(chosen()).containsExactly("/k000", "/k001", "/k002");
+    void shiftExtendsAndShortcutAddsToSelection(FxRobot robot) {
+        robot.push(KeyCode.DOWN).push(KeyCode.SHIFT, KeyCode.DOWN).push(KeyCode.SHIFT, KeyCode.DOWN);
+        assertThat(selected()).containsExactly("/k000", "/k001", "/k002");
         robot.interact(() -> pressWithShortcut(cellOf("/k004")));
-        assertThat(chosen()).containsExactly("/k000", "/k001", "/k002", "/k004");
+        assertThat(selected()).containsExactly("/k000", "/k001", "/k002", "/k004");
         robot.clickOn("/k003");
-        assertThat(chosen()).containsExactly("/k003");
+        assertThat(selected()).containsExactly("/k003");
     }
 
     @Test
-    void linesThatComeAboveLeaveThoseInSightWhereTheyAre(FxRobot robot) {
+    void insertionsAboveKeepVisibleLinesInPlace(FxRobot robot) {
         robot.interact(() -> lines.scrollBy(1000));
-        WaitForAsyncUtils.waitForFxEvents();
+        FxExtension.flush();
         List<String> before = shown();
         keys.put("/a", "1");
         keys.put("/b", "1");
         robot.interact(() -> model.reload(Key.ROOT));
-        WaitForAsyncUtils.waitForFxEvents();
+        FxExtension.flush();
         assertThat(lines.lines().get(1).key()).isEqualTo(Key.of("/a"));
         assertThat(shown()).isEqualTo(before);
     }
 
     @Test
-    void theBarAndTheListMoveTogether(FxRobot robot) {
+    void scrollBarAndListStayInSync(FxRobot robot) {
         ScrollBar bar = (ScrollBar) lines.queryAccessibleAttribute(AccessibleAttribute.VERTICAL_SCROLLBAR);
         robot.interact(() -> bar.setValue(1));
-        WaitForAsyncUtils.waitForFxEvents();
+        FxExtension.flush();
         assertThat(shown().getLast()).isEqualTo("/k199");
         robot.interact(() -> lines.fireEvent(wheel(40)));
-        WaitForAsyncUtils.waitForFxEvents();
+        FxExtension.flush();
         assertThat(bar.getValue()).isLessThan(1);
     }
 
     @Test
-    void aStyleSaysHowHighALineIs(FxRobot robot) {
+    void cssSetsLineHeight(FxRobot robot) {
         robot.interact(() ->
                 view.getStylesheets().add("data:text/css,.key-lines%7B-fx-font-size:20px;-e3-line-height:2em%7D"));
-        WaitForAsyncUtils.waitForFxEvents();
+        FxExtension.flush();
         assertThat(lines.cells()).allMatch(cell -> cell.getHeight() == 40);
         assertThat(lines.inSight()).isEqualTo(HEIGHT / 40);
     }
 
     @Test
-    void theMenuOpensBelowTheLineOfTheKeyboard(FxRobot robot) {
+    void opensContextMenuByKeyboardAndMouse(FxRobot robot) {
         robot.push(KeyCode.DOWN);
         robot.interact(() ->
                 lines.fireEvent(new ContextMenuEvent(ContextMenuEvent.CONTEXT_MENU_REQUESTED, 5, 5, 5, 5, true, null)));
@@ -132,12 +135,12 @@ class LinesPaneTest {
         robot.interact(menu::hide);
         robot.clickOn("/k002", MouseButton.SECONDARY);
         assertThat(menu.isShowing()).isTrue();
-        assertThat(chosen()).containsExactly("/k002");
+        assertThat(selected()).containsExactly("/k002");
         robot.interact(menu::hide);
     }
 
     @Test
-    void whoReadsTheScreenAloudIsToldOfTheTree(FxRobot robot) {
+    void exposesTreeToScreenReaders(FxRobot robot) {
         keys.put("/d/x", "1");
         robot.interact(() -> model.reload(Key.ROOT));
         robot.push(KeyCode.HOME).push(KeyCode.DOWN);
@@ -158,7 +161,7 @@ class LinesPaneTest {
         assertThat(model.isOpen(Key.of("/d"))).isFalse();
     }
 
-    /** The screen in memory tells the mouse nothing of keys that are held down. */
+    /** The headless platform does not add modifier keys to mouse events. */
     private static void pressWithShortcut(KeyCell cell) {
         cell.fireEvent(new MouseEvent(
                 MouseEvent.MOUSE_PRESSED,
@@ -218,7 +221,7 @@ class LinesPaneTest {
     }
 
     private List<String> shown() {
-        WaitForAsyncUtils.waitForFxEvents();
+        FxExtension.flush();
         return lines.cells().stream()
                 .filter(cell -> cell.getLayoutY() > -20 && cell.getLayoutY() < HEIGHT - 8)
                 .sorted((one, other) -> Integer.compare(one.place(), other.place()))
@@ -232,7 +235,7 @@ class LinesPaneTest {
         return model.selectionProperty().get().cursor().map(KeyNodes::text);
     }
 
-    private List<String> chosen() {
+    private List<String> selected() {
         return model.selectedKeys().stream().map(Key::toString).toList();
     }
 }

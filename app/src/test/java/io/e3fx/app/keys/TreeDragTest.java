@@ -6,10 +6,12 @@ import io.e3fx.app.fx.Background;
 import io.e3fx.app.fx.FxExtension;
 import io.e3fx.app.fx.FxMailbox;
 import io.e3fx.app.fx.Texts;
-import io.e3fx.app.session.FakeKeys;
+import io.e3fx.app.session.KitKeys;
+import io.e3fx.launcher.client.ApiVersion;
 import io.e3fx.launcher.client.Key;
-import io.e3fx.launcher.client.Scheduler;
+import io.e3fx.testkit.TestKit;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -20,21 +22,28 @@ import javafx.scene.input.MouseButton;
 import javafx.scene.input.MouseEvent;
 import javafx.stage.Stage;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.testfx.api.FxRobot;
 import org.testfx.framework.junit5.Start;
-import org.testfx.util.WaitForAsyncUtils;
 
-/** When files are made of keys that are perhaps dragged out. The drag itself needs a display. */
+/** When files are prepared for dragged keys. The drag itself needs a display. */
 @ExtendWith(FxExtension.class)
 class TreeDragTest implements TreeDrops {
 
     private static final int LINE = 12;
 
-    private final FakeKeys keys = new FakeKeys();
+    @AutoClose
+    private final TestKit kit = new TestKit();
+
+    private final KitKeys keys = new KitKeys(kit, ApiVersion.V3);
     private final KeyTreeViewModel model = new KeyTreeViewModel(
-            keys, new Background(Runnable::run, new FxMailbox(Scheduler.SYSTEM, Runnable::run)), Object::toString);
+            Key.ROOT,
+            false,
+            keys,
+            new Background(Runnable::run, new FxMailbox(kit.clock(), Runnable::run)),
+            Object::toString);
     private final List<List<String>> prepared = new ArrayList<>();
     private final AtomicInteger begun = new AtomicInteger();
     private boolean isPreparing;
@@ -44,7 +53,7 @@ class TreeDragTest implements TreeDrops {
     void start(Stage stage) {
         keys.put("/a", "1");
         model.open(Key.ROOT);
-        view = new KeyTreeView(model, Texts.load(), Scheduler.SYSTEM);
+        view = new KeyTreeView(model, Texts.load(), kit.clock());
         view.setDrops(this);
         Scene scene = new Scene(view, 400, 600);
         scene.addEventFilter(MouseEvent.DRAG_DETECTED, drag -> {
@@ -62,7 +71,7 @@ class TreeDragTest implements TreeDrops {
     }
 
     @Test
-    void aClickMakesNoFiles(FxRobot robot) {
+    void clickPreparesNoFiles(FxRobot robot) {
         press(robot);
         robot.moveBy(1, 0).release(MouseButton.PRIMARY);
         assertThat(prepared).isEmpty();
@@ -70,7 +79,7 @@ class TreeDragTest implements TreeDrops {
     }
 
     @Test
-    void aDragBeginsWithFilesOfTheKeyThatWasPressed(FxRobot robot) {
+    void dragPreparesFilesOfPressedKey(FxRobot robot) {
         press(robot);
         move(robot);
         assertThat(prepared).containsExactly(List.of("/a"));
@@ -78,16 +87,14 @@ class TreeDragTest implements TreeDrops {
     }
 
     @Test
-    void aDragWaitsForItsFilesForAWhileAndBeginsWithoutThemThen(FxRobot robot) throws Exception {
+    void dragStartsWithoutFilesAfterTimeout(FxRobot robot) {
         isPreparing = true;
         press(robot);
         move(robot);
         assertThat(prepared).containsExactly(List.of("/a"));
         assertThat(begun).as("while the files are made").hasValue(0);
-        long deadline = System.nanoTime() + 10_000_000_000L;
-        while (begun.get() == 0 && System.nanoTime() < deadline) {
-            move(robot);
-        }
+        kit.clock().advance(Duration.ofMillis(250));
+        move(robot);
         assertThat(begun).hasValue(1);
         assertThat(prepared).hasSize(1);
     }
@@ -101,12 +108,12 @@ class TreeDragTest implements TreeDrops {
                 .findFirst()
                 .orElseThrow();
         robot.moveTo(root.add(place)).press(MouseButton.PRIMARY);
-        WaitForAsyncUtils.waitForFxEvents();
+        FxExtension.flush();
     }
 
     private static void move(FxRobot robot) {
         robot.moveBy(40, 0).moveBy(-2, 0);
-        WaitForAsyncUtils.waitForFxEvents();
+        FxExtension.flush();
     }
 
     @Override

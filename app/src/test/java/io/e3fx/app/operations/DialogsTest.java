@@ -10,18 +10,16 @@ import io.e3fx.app.fx.FxExtension;
 import io.e3fx.app.fx.FxMailbox;
 import io.e3fx.app.fx.Texts;
 import io.e3fx.app.page.PageContext;
-import io.e3fx.app.session.ClusterAccess;
-import io.e3fx.app.session.FakeKeys;
+import io.e3fx.app.session.KitKeys;
 import io.e3fx.app.session.ProblemTexts;
 import io.e3fx.app.session.Result;
 import io.e3fx.app.shell.Settings;
 import io.e3fx.app.shell.Theme;
 import io.e3fx.app.value.ValueChoices;
-import io.e3fx.launcher.client.Endpoint;
-import io.e3fx.launcher.client.Environment;
+import io.e3fx.launcher.client.ApiVersion;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
-import io.e3fx.launcher.client.Scheduler;
+import io.e3fx.testkit.TestKit;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,6 +30,7 @@ import javafx.scene.control.Label;
 import javafx.scene.control.TextArea;
 import javafx.scene.input.KeyCode;
 import javafx.stage.Stage;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.testfx.api.FxRobot;
@@ -40,14 +39,17 @@ import org.testfx.framework.junit5.Start;
 @ExtendWith(FxExtension.class)
 class DialogsTest {
 
-    private final FakeKeys keys = new FakeKeys();
-    private final Background background = new Background(Runnable::run, new FxMailbox(Scheduler.SYSTEM, Runnable::run));
+    @AutoClose
+    private final TestKit kit = new TestKit();
+
+    private final KitKeys keys = new KitKeys(kit, ApiVersion.V3);
+    private final Background background = new Background(Runnable::run, new FxMailbox(kit.clock(), Runnable::run));
     private final Texts texts = Texts.load();
     private final PageContext context = new PageContext(
             background,
             texts,
             new ProblemTexts(texts::get),
-            Environment.SYSTEM,
+            kit.environment(),
             new Drafts(Path.of("target", "drafts"), background),
             new ValueChoices());
     private Stage stage;
@@ -65,7 +67,7 @@ class DialogsTest {
         robot.interact(() -> new NewNodeDialog(
                         stage,
                         NewNodeDialog.Kind.KEY,
-                        new NewNodeDialog.Place(Key.ROOT, ClusterAccess.of(Endpoint.parseList("h:1"))),
+                        new NewNodeDialog.Place(Key.ROOT, keys.access()),
                         keys,
                         context,
                         _ -> {})
@@ -78,12 +80,13 @@ class DialogsTest {
     }
 
     @Test
-    void aKeyInOrderIsNamedByTheCluster(FxRobot robot) {
+    void clusterNamesInOrderKey(FxRobot robot) {
+        keys.use(ApiVersion.V2);
         List<String> made = new ArrayList<>();
         robot.interact(() -> new NewNodeDialog(
                         stage,
                         NewNodeDialog.Kind.IN_ORDER,
-                        new NewNodeDialog.Place(Key.of("/queue"), ClusterAccess.of(Endpoint.parseList("h:1"))),
+                        new NewNodeDialog.Place(Key.of("/queue"), keys.access()),
                         keys,
                         context,
                         key -> made.add(key.toString()))
@@ -94,10 +97,8 @@ class DialogsTest {
     }
 
     @Test
-    void theButtonSaysInFullHowManyKeysGo(FxRobot robot) {
-        for (int number = 0; number < 5000; number++) {
-            keys.put("/d/" + number, "1");
-        }
+    void deleteButtonShowsFullKeyCount(FxRobot robot) {
+        keys.putMany(5000, number -> "/d/" + number, "1");
         KeyNode directory = keys.node("/d").orElseThrow();
         robot.interact(() -> new DeleteDialog(stage, List.of(directory), keys, context, new Nothing()).show());
         assertThat(robot.lookup("#dialog-action").queryButton().getText()).isEqualTo("Delete 5,000 keys");
@@ -106,9 +107,7 @@ class DialogsTest {
 
     @Test
     void aGuardedDeleteOfALargeDirectorySaysThatItIsAllOrNothing(FxRobot robot) {
-        for (int number = 0; number <= 10_000; number++) {
-            keys.put("/d/" + number, "1");
-        }
+        keys.putMany(10_001, number -> "/d/" + number, "1");
         KeyNode directory = keys.node("/d").orElseThrow();
         var actions = new Nothing(OptionalLong.of(Long.MAX_VALUE));
         robot.interact(() -> new DeleteDialog(stage, List.of(directory), keys, context, actions).show());
@@ -128,7 +127,7 @@ class DialogsTest {
     }
 
     @Test
-    void severalKeysAreNamedAsKeys(FxRobot robot) {
+    void deleteButtonCountsSelectedKeys(FxRobot robot) {
         keys.put("/a", "1");
         keys.put("/b", "1");
         List<KeyNode> both =

@@ -4,15 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.fx.Background;
 import io.e3fx.app.fx.FxMailbox;
-import io.e3fx.app.session.FakeKeys;
+import io.e3fx.app.session.KitKeys;
+import io.e3fx.launcher.client.ApiVersion;
 import io.e3fx.launcher.client.Key;
-import io.e3fx.launcher.client.Scheduler;
+import io.e3fx.testkit.TestKit;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
@@ -21,6 +23,9 @@ import org.junit.jupiter.api.io.TempDir;
 
 class DraggedFilesTest {
     private static final List<Key> DRAGGED = List.of(Key.of("/secret"));
+
+    @AutoClose
+    private final TestKit kit = new TestKit();
 
     private final List<IOException> failures = new ArrayList<>();
 
@@ -32,11 +37,11 @@ class DraggedFilesTest {
 
     @BeforeEach
     void beginDrag() {
-        FakeKeys keys = new FakeKeys();
+        KitKeys keys = new KitKeys(kit, ApiVersion.V3);
         keys.put("/secret", "password");
         files = new DraggedFiles(
                 keys,
-                new Background(Runnable::run, new FxMailbox(Scheduler.SYSTEM, Runnable::run)),
+                new Background(Runnable::run, new FxMailbox(kit.clock(), Runnable::run)),
                 temporary,
                 failures::add);
         files.prepare(DRAGGED);

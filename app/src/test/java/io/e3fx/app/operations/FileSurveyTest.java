@@ -2,16 +2,20 @@ package io.e3fx.app.operations;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.e3fx.app.session.FakeKeys;
+import io.e3fx.app.session.KitKeys;
 import io.e3fx.app.session.SubtreeReader;
+import io.e3fx.launcher.client.ApiVersion;
 import io.e3fx.launcher.client.Key;
+import io.e3fx.testkit.TestKit;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.List;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 class FileSurveyTest {
 
@@ -20,10 +24,15 @@ class FileSurveyTest {
     @TempDir
     Path folder;
 
-    private final FakeKeys keys = new FakeKeys();
+    @AutoClose
+    private final TestKit kit = new TestKit();
 
-    @Test
-    void filesAndFoldersBecomeKeysAndDirectoriesOfTheirNames() throws IOException {
+    private final KitKeys keys = new KitKeys(kit, ApiVersion.V3);
+
+    @ParameterizedTest
+    @EnumSource
+    void mapsFilesToKeysAndFoldersToDirectories(ApiVersion api) throws IOException {
+        keys.use(api);
         Files.createDirectory(folder.resolve("d"));
         Files.writeString(folder.resolve("d/inside"), "\u00e9");
         Files.writeString(folder.resolve("a.json"), "{}");
@@ -36,7 +45,7 @@ class FileSurveyTest {
     }
 
     @Test
-    void whatIsNoTextOrTooLargeIsLeftOutAndNamed() throws IOException {
+    void skipsAndListsBinaryOrOversizedFiles() throws IOException {
         Files.write(folder.resolve("bytes"), new byte[] {(byte) 0xff});
         Files.writeString(folder.resolve("ten"), "0123456789");
         Files.writeString(folder.resolve("eleven"), "0123456789x");
@@ -55,7 +64,7 @@ class FileSurveyTest {
     }
 
     @Test
-    void moreThanTheLimitAreNotRead() throws IOException {
+    void stopsAtFileLimit() throws IOException {
         Files.createDirectory(folder.resolve("d"));
         for (int i = 0; i < 4; i++) {
             Files.writeString(folder.resolve("d/" + i), "");
@@ -69,7 +78,7 @@ class FileSurveyTest {
 
     private TransferSurvey.Result survey(String... names) {
         List<Path> files = List.of(names).stream().map(folder::resolve).toList();
-        FileSurvey survey = new FileSurvey(files, keys, LIMITS, () -> Instant.EPOCH);
+        FileSurvey survey = new FileSurvey(files, keys, LIMITS, kit.clock());
         return survey.survey(
                 Transfer.into(Transfer.Kind.COPY, survey.names(), Key.of("/t"), '/'), () -> false, _ -> {});
     }

@@ -2,27 +2,37 @@ package io.e3fx.app.operations;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.e3fx.app.session.FakeKeys;
+import io.e3fx.app.session.KitKeys;
+import io.e3fx.launcher.client.ApiVersion;
 import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.Key;
+import io.e3fx.testkit.TestKit;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
-/** What keys become outside the window. */
+/** The files for keys that are dragged out of the app. */
 class OutgoingFilesTest {
 
-    private final FakeKeys cluster = new FakeKeys();
+    @AutoClose
+    private final TestKit kit = new TestKit();
+
+    private final KitKeys cluster = new KitKeys(kit, ApiVersion.V3);
 
     @TempDir
     Path folder;
 
-    @Test
-    void aKeyIsAFileWithItsValueAndADirectoryAFolder() throws Exception {
+    @ParameterizedTest
+    @EnumSource
+    void writesKeysAsFilesAndDirectoriesAsFolders(ApiVersion api) throws Exception {
+        cluster.use(api);
         cluster.put("/app/motd", "be kind\r\n\u00e4");
         cluster.put("/app/db/url", "postgres");
         List<Path> files = write("/app", "/app/motd");
@@ -32,7 +42,7 @@ class OutgoingFilesTest {
     }
 
     @Test
-    void namesThatASystemDoesNotTakeAreChangedAndNeverLeadOut() throws Exception {
+    void sanitizesNamesAndStaysInFolder() throws Exception {
         cluster.put("/d/a:b", "1");
         cluster.put("/d/a_b", "2");
         cluster.put("/d/..\\x", "3");
@@ -55,17 +65,16 @@ class OutgoingFilesTest {
     }
 
     @Test
-    void anyBytesAreWrittenAsTheyAreAndNoNameHasAMark() throws Exception {
+    void writesBinaryValueUnderPlainName() throws Exception {
         cluster.put("plain", Bytes.parse("\"\\xff\\x00a\""));
         assertThat(write("plain")).containsExactly(folder.resolve("plain"));
         assertThat(folder.resolve("plain")).hasBinaryContent(new byte[] {-1, 0, 'a'});
     }
 
     @Test
-    void whatIsTooMuchOrHasLostBytesOrIsGoneGivesNoFiles() throws Exception {
-        for (int number = 0; number <= OutgoingFiles.MOST.maxNodes(); number++) {
-            cluster.put("/many/" + number, "1");
-        }
+    void writesNothingForOversizedLossyOrMissingKeys() throws Exception {
+        cluster.use(ApiVersion.V2);
+        cluster.putMany(OutgoingFiles.MOST.maxNodes() + 1, number -> "/many/" + number, "1");
         cluster.put("/lost", "\ufffd");
         assertThat(write("/many")).isEmpty();
         assertThat(write("/lost")).isEmpty();

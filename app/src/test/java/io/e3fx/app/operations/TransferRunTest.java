@@ -8,32 +8,37 @@ import io.e3fx.app.changes.TaskReport;
 import io.e3fx.app.fx.Texts;
 import io.e3fx.app.operations.Transfer.Kind;
 import io.e3fx.app.operations.TransferPlan.Place;
-import io.e3fx.app.session.FakeKeys;
-import io.e3fx.app.session.Problem;
+import io.e3fx.app.session.KitKeys;
 import io.e3fx.app.session.SubtreeReader;
-import io.e3fx.app.session.WriteResult;
+import io.e3fx.launcher.client.ApiVersion;
 import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.Ttl;
 import io.e3fx.launcher.client.Write;
-import java.time.Instant;
+import io.e3fx.testkit.SentRequest;
+import io.e3fx.testkit.TestKit;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntPredicate;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
-/** Plans and what is done of them, on a keyspace in memory. */
+/** Planning and running copies and moves. */
 class TransferRunTest {
 
-    private static final Instant NOON = Instant.parse("2026-01-01T12:00:00Z");
+    @AutoClose
+    private final TestKit kit = new TestKit();
 
-    private final FakeKeys keys = new FakeKeys();
-    private Instant now = NOON;
+    private final KitKeys keys = new KitKeys(kit, ApiVersion.V3);
     private OperationLimits limits = new OperationLimits(new SubtreeReader.Bounds(10, 100), 1, 5, 100);
 
     @Test
-    void aDirectoryIsMovedWithAllThatIsListedInIt() {
+    void movesDirectoryWithContents() {
+        keys.use(ApiVersion.V2);
         keys.put("/a/x/k", "1");
         keys.put("/a/l", "2");
         TaskReport report = move("/a", "/b", OnExisting.STOP);
@@ -45,7 +50,8 @@ class TransferRunTest {
     }
 
     @Test
-    void everythingIsMadeBeforeAnythingIsRemoved() {
+    void createsEverythingBeforeDeleting() {
+        keys.use(ApiVersion.V2);
         keys.put("/a/k", "1");
         keys.put("/a/l", "2");
         move("/a", "/b", OnExisting.STOP);
@@ -57,22 +63,22 @@ class TransferRunTest {
     }
 
     @Test
-    void hiddenKeysRemainAndTheirDirectoryToo() {
+    void keepsHiddenKeysAndTheirDirectory() {
+        keys.use(ApiVersion.V2);
         keys.put("/a/k", "1");
         keys.put("/a/_hidden", "2");
         TaskReport report = move("/a", "/b", OnExisting.STOP);
         assertThat(report.failures()).containsExactly(new TaskFailure.HiddenRemain(Key.of("/a")));
-        assertThat(keys.paths()).containsExactly("/a", "/a/_hidden", "/b", "/b/k");
+        assertThat(keys.paths()).containsExactly("/a", "/b", "/b/k");
+        assertThat(keys.value("/a/_hidden")).contains("2");
+        assertThat(keys.value("/b/_hidden")).isEmpty();
     }
 
     @Test
-    void aKeyThatChangedAfterItWasCopiedStays() {
+    void keepsSourceThatChangedAfterCopy() {
+        keys.use(ApiVersion.V2);
         keys.put("/a/k", "1");
-        keys.beforeEachWrite(write -> {
-            if (write instanceof Write.DeleteIf && keys.value("/a/k").orElse("").equals("1")) {
-                keys.put("/a/k", "theirs");
-            }
-        });
+        keys.traffic().beforeNext(SentRequest.named("DELETE"), () -> keys.put("/a/k", "theirs"));
         TaskReport report = move("/a", "/b", OnExisting.STOP);
         assertThat(report.failures())
                 .singleElement()
@@ -84,7 +90,8 @@ class TransferRunTest {
     }
 
     @Test
-    void thePlanSaysWhatIsThereAlready() {
+    void planReportsExistingTargets() {
+        keys.use(ApiVersion.V2);
         keys.put("/a/k", "1");
         keys.put("/a/d/x", "2");
         keys.put("/b/k", "old");
@@ -102,7 +109,8 @@ class TransferRunTest {
     }
 
     @Test
-    void aKeyFarAboveIsInTheWayToo() {
+    void ancestorKeyBlocksTarget() {
+        keys.use(ApiVersion.V2);
         keys.put("/x/k", "1");
         keys.put("/a", "a key");
         TransferPlan plan = plan(Transfer.to(Kind.COPY, Key.of("/x"), Key.of("/a/b/c")));
@@ -112,8 +120,10 @@ class TransferRunTest {
         assertThat(plan.count(TransferPlan.Place.BLOCKED)).isEqualTo(2);
     }
 
-    @Test
-    void aTakenPlaceIsSkippedOverwrittenOrStopsAll() {
+    @ParameterizedTest
+    @EnumSource
+    void skipsOverwritesOrStopsAtExistingKey(ApiVersion api) {
+        keys.use(api);
         keys.put("/a/k", "1");
         keys.put("/a/l", "2");
         keys.put("/b/k", "old");
@@ -132,8 +142,10 @@ class TransferRunTest {
         assertThat(keys.value("/b/k")).contains("1");
     }
 
-    @Test
-    void namesTheKeysThatAMoveOverwrites() {
+    @ParameterizedTest
+    @EnumSource
+    void namesTheKeysThatAMoveOverwrites(ApiVersion api) {
+        keys.use(api);
         keys.put("/a/k", "1");
         keys.put("/a/l", "2");
         keys.put("/b/k", "old");
@@ -144,8 +156,10 @@ class TransferRunTest {
                 .isEqualTo("Moved 2 keys, overwriting 1 existing key");
     }
 
-    @Test
-    void whatCameOrChangedAfterThePlanIsNeverOverwritten() {
+    @ParameterizedTest
+    @EnumSource
+    void neverOverwritesChangesAfterPlanning(ApiVersion api) {
+        keys.use(api);
         keys.put("/a/k", "1");
         keys.put("/a/l", "2");
         keys.put("/b/k", "old");
@@ -160,7 +174,8 @@ class TransferRunTest {
     }
 
     @Test
-    void cancellingBeforeAllIsCopiedRemovesNothing() {
+    void cancellingDuringCopyDeletesNothing() {
+        keys.use(ApiVersion.V2);
         keys.put("/a/k", "1");
         keys.put("/a/l", "2");
         TaskReport report =
@@ -171,21 +186,25 @@ class TransferRunTest {
         assertThat(keys.paths()).containsExactly("/a", "/a/k", "/a/l", "/b", "/b/k");
     }
 
-    @Test
-    void itEndsWhenNobodyAnswersAndRemovesNothing() {
+    @ParameterizedTest
+    @EnumSource
+    void stopsWithoutDeletingWhenUnreachable(ApiVersion api) {
+        keys.use(api);
         keys.put("/a/k", "1");
         TransferPlan plan = plan(Transfer.to(Kind.MOVE, Key.of("/a"), Key.of("/b")));
-        keys.answerNextWrite(new WriteResult.NotDone(new Problem.Unreachable("x")));
+        keys.member().kill();
         TaskReport report = run(plan, OnExisting.STOP, _ -> false);
+        keys.member().start();
         assertThat(report.end()).isEqualTo(TaskReport.End.STOPPED);
         assertThat(keys.paths()).containsExactly("/a", "/a/k");
     }
 
     @Test
-    void timesToLiveGoAlongWithWhatIsLeftOfThem() {
+    void copiesRemainingTtl() {
+        keys.use(ApiVersion.V2);
         keys.write(new Write.Create(Key.of("/a"), Bytes.of("1"), new Ttl.Seconds(60)));
         TransferPlan plan = plan(Transfer.to(Kind.MOVE, Key.of("/a"), Key.of("/b")));
-        now = NOON.plusSeconds(10);
+        kit.clock().advance(Duration.ofSeconds(10));
         keys.takeWrites();
         run(plan, OnExisting.STOP, _ -> false);
         assertThat(keys.takeWrites().getFirst())
@@ -193,20 +212,21 @@ class TransferRunTest {
     }
 
     @Test
-    void whatHasRunOutSinceItWasReadIsNotBroughtToLifeAgain() {
+    void doesNotRecreateExpiredKey() {
+        keys.use(ApiVersion.V2);
         keys.write(new Write.Create(Key.of("/a"), Bytes.of("1"), new Ttl.Seconds(60)));
         TransferPlan plan = plan(Transfer.to(Kind.MOVE, Key.of("/a"), Key.of("/b")));
-        now = NOON.plusSeconds(60);
+        kit.clock().advance(Duration.ofSeconds(60));
         assertThat(run(plan, OnExisting.STOP, _ -> false).failures())
                 .containsExactly(new TaskFailure.RanOut(Key.of("/a")));
-        assertThat(keys.paths()).containsExactly("/a");
+        assertThat(keys.paths()).isEmpty();
     }
 
-    @Test
-    void aPlanHoldsNoMoreThanItsLimits() {
-        for (int i = 0; i < 9; i++) {
-            keys.put("/a/" + i, "");
-        }
+    @ParameterizedTest
+    @EnumSource
+    void planRespectsLimits(ApiVersion api) {
+        keys.use(api);
+        keys.putMany(9, i -> "/a/" + i, "");
         assertThat(plan(Transfer.to(Kind.COPY, Key.of("/a"), Key.of("/b"))).items())
                 .hasSize(10);
         keys.put("/c", "");
@@ -221,7 +241,8 @@ class TransferRunTest {
     }
 
     @Test
-    void valuesWithLostBytesAreNamed() {
+    void listsValuesWithLostBytes() {
+        keys.use(ApiVersion.V2);
         keys.put("/a/k", "x\uFFFD");
         keys.put("/a/l", "x");
         TransferPlan plan = plan(Transfer.to(Kind.COPY, Key.of("/a"), Key.of("/b")));
@@ -230,15 +251,18 @@ class TransferRunTest {
         assertThat(plan.count(Place.FREE)).isEqualTo(3);
     }
 
-    @Test
-    void severalKeysAreRemovedOnlyWhileTheyAreWhatWasShown() {
+    @ParameterizedTest
+    @EnumSource
+    void deletesOnlyUnchangedKeys(ApiVersion api) {
+        keys.use(api);
         var first = keys.put("/a", "1").node();
         var second = keys.put("/b", "1").node();
         keys.put("/d/x", "1");
         var directory = keys.node("/d").orElseThrow();
         keys.put("/b", "theirs");
-        TaskReport report =
-                new DeletionRun(keys, List.of(first, second, directory), limits).run(new Watcher(_ -> false));
+        TaskReport report = kit.clock()
+                .call(() ->
+                        new DeletionRun(keys, List.of(first, second, directory), limits).run(new Watcher(_ -> false)));
         assertThat(report.doneCount()).isEqualTo(2);
         assertThat(report.failures()).singleElement().isInstanceOf(TaskFailure.Changed.class);
         assertThat(keys.paths()).containsExactly("/b");
@@ -250,7 +274,9 @@ class TransferRunTest {
     }
 
     private TaskReport run(TransferPlan plan, OnExisting onExisting, IntPredicate isCancelledAfter) {
-        return new TransferRun(keys, plan, onExisting, limits, () -> now).run(new Watcher(isCancelledAfter));
+        return kit.clock()
+                .call(() -> new TransferRun(keys, plan, onExisting, limits, kit.clock())
+                        .run(new Watcher(isCancelledAfter)));
     }
 
     private TransferPlan plan(Transfer transfer) {
@@ -258,7 +284,7 @@ class TransferRunTest {
     }
 
     private TransferSurvey.Result survey(Transfer transfer) {
-        return new TransferSurvey(keys, limits, () -> now).survey(transfer, () -> false, _ -> {});
+        return new TransferSurvey(keys, limits, kit.clock()).survey(transfer, () -> false, _ -> {});
     }
 
     private record Watcher(IntPredicate isCancelledAfter, AtomicInteger done) implements Job.Monitor {

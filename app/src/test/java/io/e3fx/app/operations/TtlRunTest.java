@@ -1,6 +1,4 @@
 package io.e3fx.app.operations;
-import io.e3fx.launcher.client.Scheduler;
-import io.e3fx.testkit.VirtualScheduler;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -9,46 +7,52 @@ import io.e3fx.app.changes.TaskFailure;
 import io.e3fx.app.changes.TaskReport;
 import io.e3fx.app.operations.TtlRun.Change;
 import io.e3fx.app.operations.TtlRun.Notice;
-import io.e3fx.app.session.FakeKeys;
+import io.e3fx.app.session.KitKeys;
+import io.e3fx.launcher.client.ApiVersion;
 import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.Condition;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
 import io.e3fx.launcher.client.Ttl;
 import io.e3fx.launcher.client.Write;
+import io.e3fx.testkit.SentRequest;
+import io.e3fx.testkit.TestKit;
 import java.time.Duration;
-import java.time.Instant;
-import java.time.InstantSource;
-import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 class TtlRunTest {
 
     private static final Duration HOUR = Duration.ofHours(1);
 
-    private final FakeKeys keys = new FakeKeys();
+    @AutoClose
+    private final TestKit kit = new TestKit();
+
+    private final KitKeys keys = new KitKeys(kit, ApiVersion.V2);
 
     @Test
-    void keysGetTheTimeByComparisonAndDirectoriesAsTheyAre() {
-        keys.put("/a", "1");
+    void guardsKeysButNotDirectories() {
+        long index = keys.put("/a", "1").node().modRevision();
         keys.mkdir("/d");
         TaskReport report = run(new Change.To(HOUR), Notice.TELL, "/a", "/d");
         assertThat(report.isAllDone()).isTrue();
         assertThat(keys.takeWrites())
                 .containsExactlyInAnyOrder(
-                        new Write.Swap(Key.of("/a"), Bytes.of("1"), Ttl.of(HOUR), Condition.prevIndex(1)),
+                        new Write.Swap(Key.of("/a"), Bytes.of("1"), Ttl.of(HOUR), Condition.prevIndex(index)),
                         new Write.UpdateDirectory(Key.of("/d"), Ttl.of(HOUR)));
     }
 
     @Test
-    void aQuietChangeSendsNoValue() {
-        keys.put("/a", "1");
+    void quietChangeSendsNoValue() {
+        long index = keys.put("/a", "1").node().modRevision();
         run(new Change.To(HOUR), Notice.QUIET, "/a");
         assertThat(keys.takeWrites())
                 .containsExactly(new Write.Refresh(
-                        Key.of("/a"), (Ttl.Seconds) Ttl.of(HOUR), Optional.of(Condition.prevIndex(1))));
+                        Key.of("/a"), (Ttl.Seconds) Ttl.of(HOUR), Optional.of(Condition.prevIndex(index))));
     }
 
     @Test
@@ -56,23 +60,18 @@ class TtlRunTest {
         keys.write(new Write.Set(Key.of("/a"), Bytes.of("1"), Ttl.of(HOUR)));
         keys.put("/b", "2");
         keys.takeWrites();
-        Instant end = keys.node("/a").flatMap(KeyNode::expiration).orElseThrow();
-        TaskReport report = new TtlRun(
-                        keys,
-                        List.of(Key.of("/a"), Key.of("/b")),
-                        new Change.Longer(HOUR),
-                        Notice.TELL,
-                        OperationLimits.defaults(),
-                        new VirtualScheduler())
-                .run(new Quiet());
+        kit.clock().advance(Duration.ofMinutes(50));
+        TaskReport report = run(new Change.Longer(HOUR), Notice.TELL, "/a", "/b");
         assertThat(keys.takeWrites())
                 .extracting(write -> ((Write.Swap) write).ttl())
                 .containsExactly(Ttl.of(HOUR.plusMinutes(10)));
         assertThat(report.failures()).containsExactly(new TaskFailure.Permanent(Key.of("/b")));
     }
 
-    @Test
-    void aTimeIsTakenAway() {
+    @ParameterizedTest
+    @EnumSource
+    void removesTtl(ApiVersion api) {
+        keys.use(api);
         keys.write(new Write.Set(Key.of("/a"), Bytes.of("1"), Ttl.of(HOUR)));
         run(new Change.Forever(), Notice.QUIET, "/a");
         assertThat(keys.node("/a").flatMap(KeyNode::expiration)).isEmpty();
@@ -80,7 +79,7 @@ class TtlRunTest {
     }
 
     @Test
-    void bytesThatAreNotShownAreNotDestroyed() {
+    void doesNotResendValueWithLostBytes() {
         keys.put("/a", "\ufffd");
         assertThat(run(new Change.To(HOUR), Notice.TELL, "/a").failures())
                 .containsExactly(new TaskFailure.LostBytes(Key.of("/a")));
@@ -89,8 +88,10 @@ class TtlRunTest {
         assertThat(run(new Change.To(HOUR), Notice.QUIET, "/a").isAllDone()).isTrue();
     }
 
-    @Test
-    void whatIsGoneIsToldAndTheOthersAreChanged() {
+    @ParameterizedTest
+    @EnumSource
+    void reportsMissingKeyAndChangesOthers(ApiVersion api) {
+        keys.use(api);
         keys.put("/a", "1");
         TaskReport report = run(new Change.To(HOUR), Notice.TELL, "/gone", "/a");
         assertThat(report.failures())
@@ -98,24 +99,27 @@ class TtlRunTest {
         assertThat(report.doneCount()).isEqualTo(1);
     }
 
-    @Test
-    void whatSomeoneElseChangesMeanwhileIsLeft() {
+    @ParameterizedTest
+    @EnumSource
+    void keepsConcurrentChange(ApiVersion api) {
+        keys.use(api);
         keys.put("/a", "1");
-        keys.beforeEachWrite(_ -> keys.put("/a", "theirs"));
+        keys.traffic().beforeEach(SentRequest::isWrite, _ -> keys.put("/a", "theirs"));
         TaskReport report = run(new Change.To(HOUR), Notice.TELL, "/a");
         assertThat(report.failures()).hasOnlyElementsOfType(TaskFailure.Changed.class);
         assertThat(keys.value("/a")).contains("theirs");
     }
 
     private TaskReport run(Change change, Notice notice, String... paths) {
-        return new TtlRun(
-                        keys,
-                        Stream.of(paths).map(Key::of).toList(),
-                        change,
-                        notice,
-                        OperationLimits.defaults(),
-                        Scheduler.SYSTEM)
-                .run(new Quiet());
+        return kit.clock()
+                .call(() -> new TtlRun(
+                                keys,
+                                Stream.of(paths).map(Key::of).toList(),
+                                change,
+                                notice,
+                                OperationLimits.defaults(),
+                                kit.clock())
+                        .run(new Quiet()));
     }
 
     private static final class Quiet implements Job.Monitor {

@@ -3,60 +3,64 @@ package io.e3fx.app.search;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.keys.KeyTree;
-import io.e3fx.app.session.ClusterAccess;
-import io.e3fx.app.session.FakeKeys;
+import io.e3fx.app.session.KitKeys;
 import io.e3fx.launcher.client.ApiVersion;
-import io.e3fx.launcher.client.Endpoint;
 import io.e3fx.launcher.client.Key;
+import io.e3fx.testkit.TestKit;
 import java.util.List;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 class PathNamesTest {
 
-    private final FakeKeys keys = new FakeKeys();
-    private final ClusterAccess access = ClusterAccess.of(Endpoint.parseList("http://a:1"));
-    private final PathNames names = new PathNames(KeyTree.empty(), keys, access);
+    @AutoClose
+    private final TestKit kit = new TestKit();
 
-    @Test
-    void whatIsTypedGoesOnAsInTheCluster() {
+    private final KitKeys keys = new KitKeys(kit, ApiVersion.V3);
+
+    @ParameterizedTest
+    @EnumSource
+    void completesTypedPath(ApiVersion api) {
+        keys.use(api);
         keys.put("/app/data/one", "");
         keys.put("/app/date", "");
         keys.put("/app/other", "");
         keys.put("/apple", "");
-        assertThat(names.beginning("/ap")).containsExactly("/app/", "/apple");
-        assertThat(names.beginning("app")).containsExactly("/app/", "/apple");
-        assertThat(names.beginning("/app/DAT")).containsExactly("/app/data/", "/app/date");
-        assertThat(names.beginning("/app/data/")).containsExactly("/app/data/one");
-        assertThat(names.beginning("/gone/x")).isEmpty();
+        assertThat(names().beginning("/ap")).containsExactly("/app/", "/apple");
+        assertThat(names().beginning("app")).containsExactly("/app/", "/apple");
+        assertThat(names().beginning("/app/DAT")).containsExactly("/app/data/", "/app/date");
+        assertThat(names().beginning("/app/data/")).containsExactly("/app/data/one");
+        assertThat(names().beginning("/gone/x")).isEmpty();
     }
 
     @Test
-    void keysOfTheV3ApiAreCalledAsTheyAre() {
+    void completesV3KeysWithoutLeadingSlash() {
         keys.put("plain", "");
         keys.put("/plan", "");
-        PathNames v3 = new PathNames(KeyTree.empty(), keys, access.with(ApiVersion.V3));
-        assertThat(v3.beginning("pla")).containsExactly("/plan", "plain");
+        assertThat(names().beginning("pla")).containsExactly("/plan", "plain");
         keys.put("/app/date", "");
-        assertThat(v3.beginning("app/d")).containsExactly("/app/date");
+        assertThat(names().beginning("app/d")).containsExactly("/app/date");
     }
 
     @Test
-    void theListIsShort() {
-        for (int number = 0; number < 2 * PathNames.MOST; number++) {
-            keys.put("/many/" + number, "");
-        }
-        assertThat(names.beginning("/many/")).hasSize(PathNames.MOST);
+    void limitsSuggestions() {
+        keys.putMany(2 * PathNames.MOST, number -> "/many/" + number, "");
+        assertThat(names().beginning("/many/")).hasSize(PathNames.MOST);
     }
 
     @Test
     void thePaletteLooksUpOnlyPathsAndOnlyTheStartOfALargeDirectory() {
-        for (int number = 0; number < PathNames.MAX_LISTED; number++) {
-            keys.put("/many/a" + number, "");
-        }
+        keys.putMany(PathNames.MAX_LISTED, number -> "/many/a" + number, "");
         keys.put("/many/z", "");
-        assertThat(names.matching("many", Key.ROOT, List.of(Key.of("/how-many"))))
+        assertThat(names().matching("many", Key.ROOT, List.of(Key.of("/how-many"))))
                 .containsExactly("/how-many");
-        assertThat(names.matching("/many/a1999", Key.ROOT, List.of())).containsExactly("/many/a1999");
-        assertThat(names.matching("/many/z", Key.ROOT, List.of())).isEmpty();
+        assertThat(names().matching("/many/a1999", Key.ROOT, List.of())).containsExactly("/many/a1999");
+        assertThat(names().matching("/many/z", Key.ROOT, List.of())).isEmpty();
+    }
+
+    private PathNames names() {
+        return new PathNames(KeyTree.empty(), keys, keys.access());
     }
 }

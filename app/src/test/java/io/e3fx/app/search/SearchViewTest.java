@@ -4,53 +4,57 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.fx.Background;
 import io.e3fx.app.fx.FxExtension;
-import io.e3fx.app.fx.FxMailbox;
 import io.e3fx.app.fx.Texts;
-import io.e3fx.app.session.FakeKeys;
-import io.e3fx.app.session.KeyScan;
+import io.e3fx.app.session.KitKeys;
 import io.e3fx.app.session.ProblemTexts;
 import io.e3fx.app.session.WatchUpdate;
-import io.e3fx.launcher.client.Bytes;
+import io.e3fx.launcher.client.ApiVersion;
 import io.e3fx.launcher.client.Key;
-import io.e3fx.launcher.client.Scheduler;
-import io.e3fx.launcher.client.Ttl;
-import io.e3fx.launcher.client.Write;
+import io.e3fx.testkit.TestKit;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import java.util.concurrent.Callable;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.TimeUnit;
 import javafx.scene.Scene;
 import javafx.scene.control.Labeled;
 import javafx.scene.control.TableView;
 import javafx.scene.input.KeyCode;
 import javafx.stage.Stage;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.testfx.api.FxRobot;
 import org.testfx.framework.junit5.Start;
-import org.testfx.util.WaitForAsyncUtils;
 
 @ExtendWith(FxExtension.class)
 class SearchViewTest implements SearchView.Actions {
 
-    private final FakeKeys keys = new FakeKeys();
+    @AutoClose
+    private final TestKit kit = new TestKit();
+
+    private final KitKeys keys = new KitKeys(kit, ApiVersion.V3);
     private final List<String> done = new ArrayList<>();
-    private final ExecutorService threads = Scheduler.SYSTEM.executor("test");
+    private Stage stage;
     private SearchView view;
 
     @Start
-    void start(Stage stage) {
+    void start(Stage shown) {
+        stage = shown;
+        show(ApiVersion.V3);
+    }
+
+    private void show(ApiVersion api) {
+        keys.use(api);
         keys.put("/app/one", "port=1");
         keys.put("/app/two", "port=2");
         keys.put("/web/port", "3");
         Texts texts = Texts.load();
         SearchViewModel model = new SearchViewModel(
-                new KeyScan(keys, Optional.empty()), Key.ROOT, '/', new Background(threads, FxMailbox.onPulse()));
-        view = new SearchView(model, texts, new ProblemTexts(texts::get), this, Scheduler.SYSTEM);
+                keys.scan(),
+                Key.ROOT,
+                '/',
+                new Background(kit.clock().executor("test"), FxExtension.mailbox(kit.clock())));
+        view = new SearchView(model, texts, new ProblemTexts(texts::get), this, kit.clock());
         stage.setScene(new Scene(view, 1000, 400));
         stage.show();
     }
@@ -58,14 +62,14 @@ class SearchViewTest implements SearchView.Actions {
     @AfterEach
     void end(FxRobot robot) {
         robot.interact(view::close);
-        threads.shutdownNow();
     }
 
     @Test
-    void whatIsFoundIsOpenedByAClickAndChosenToDoSomethingWithIt(FxRobot robot) throws Exception {
+    void opensCopiesAndDeletesHits(FxRobot robot) {
         robot.interact(() -> view.ask(Key.ROOT));
         robot.write("port").push(KeyCode.ENTER);
-        await(() -> table(robot).getItems().size() == 3);
+        deliverHits();
+        assertThat(listed(robot)).hasSize(3);
         assertThat(robot.lookup("#search-status").queryLabeled().getText()).isEqualTo("3 matches, 5 items scanned");
         assertThat(robot.lookup("#search-delete").query().isDisabled()).isTrue();
         robot.clickOn("/app/one");
@@ -78,21 +82,25 @@ class SearchViewTest implements SearchView.Actions {
     }
 
     @Test
-    void oneDirectoryIsLookedAtUntilAllAreWanted(FxRobot robot) throws Exception {
+    void widensSearchFromDirectoryToAllKeys(FxRobot robot) {
         robot.interact(() -> view.ask(Key.of("/web")));
         robot.write("port").push(KeyCode.ENTER);
-        await(() -> table(robot).getItems().size() == 1);
+        deliverHits();
+        assertThat(listed(robot)).hasSize(1);
         robot.clickOn("#search-directory").push(KeyCode.ENTER);
-        await(() -> table(robot).getItems().size() == 3);
+        deliverHits();
+        assertThat(listed(robot)).hasSize(3);
     }
 
     @Test
-    void whatEndsSoonIsInOrderAndStaysChosenWhileItsTimeIsChanged(FxRobot robot) throws Exception {
+    void sortsExpiringKeysAndKeepsSelectionOnTtlChange(FxRobot robot) {
+        robot.interact(view::close).interact(() -> show(ApiVersion.V2));
         put("/late", 3_000);
         put("/soon", 60);
         put("/tomorrow", 80_000);
         robot.interact(view::searchEnding);
-        await(() -> listed(robot).equals(List.of("/soon", "/late")));
+        deliverHits();
+        assertThat(listed(robot)).containsExactly("/soon", "/late");
         robot.interact(() -> table(robot).getSelectionModel().select(0));
         press(robot, "#search-extend");
         assertThat(done).containsExactly("extend [/soon] PT1H");
@@ -100,14 +108,19 @@ class SearchViewTest implements SearchView.Actions {
         assertThat(listed(robot)).containsExactly("/late", "/soon");
         press(robot, "#search-keep");
         assertThat(done).endsWith("keep [/soon]");
-        robot.interact(() -> view.accept(List.of(
-                new WatchUpdate.Changed(keys.put("/soon", "")), new WatchUpdate.Changed(keys.expire("/late")))));
+        List<WatchUpdate> updates =
+                List.of(new WatchUpdate.Changed(keys.put("/soon", "")), new WatchUpdate.Changed(keys.expire("/late")));
+        robot.interact(() -> view.accept(updates));
         assertThat(listed(robot)).isEmpty();
     }
 
     private WatchUpdate put(String key, long seconds) {
-        var _ = keys.write(new Write.Set(Key.of(key), Bytes.of(""), new Ttl.Seconds(seconds)));
-        return new WatchUpdate.Changed(keys.since(Key.of(key), keys.etcdIndex()).getLast());
+        return new WatchUpdate.Changed(keys.put(key, "", Duration.ofSeconds(seconds)));
+    }
+
+    /** Hits arrive in batches, ten per second. */
+    private void deliverHits() {
+        kit.clock().advance(Duration.ofMillis(100));
     }
 
     private static void press(FxRobot robot, String button) {
@@ -121,7 +134,7 @@ class SearchViewTest implements SearchView.Actions {
     }
 
     @Test
-    void whatIsNoExpressionIsSaid(FxRobot robot) {
+    void reportsInvalidExpression(FxRobot robot) {
         robot.clickOn("#search-expression").clickOn("#search-words");
         robot.write("a(").push(KeyCode.ENTER);
         Labeled status = robot.lookup("#search-status").queryLabeled();
@@ -131,10 +144,6 @@ class SearchViewTest implements SearchView.Actions {
 
     private static TableView<Hit> table(FxRobot robot) {
         return robot.lookup("#search-table").queryTableView();
-    }
-
-    private static void await(Callable<Boolean> condition) throws Exception {
-        WaitForAsyncUtils.waitFor(10, TimeUnit.SECONDS, () -> WaitForAsyncUtils.waitForAsyncFx(10_000, condition));
     }
 
     @Override

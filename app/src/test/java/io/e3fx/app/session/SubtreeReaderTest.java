@@ -2,20 +2,29 @@ package io.e3fx.app.session;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.e3fx.launcher.client.ApiVersion;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
+import io.e3fx.testkit.TestKit;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 class SubtreeReaderTest {
 
     private static final SubtreeReader.Bounds FIVE = new SubtreeReader.Bounds(5, 1000);
 
-    private final FakeKeys keys = new FakeKeys();
+    @AutoClose
+    private final TestKit kit = new TestKit();
+
+    private final KitKeys keys = new KitKeys(kit, ApiVersion.V3);
 
     @Test
-    void everyDirectoryIsReadByItselfAndComesBeforeWhatIsInIt() {
+    void readsEachDirectoryBeforeItsContents() {
+        keys.use(ApiVersion.V2);
         keys.put("/a/b/c", "1");
         keys.put("/a/d", "22");
         SubtreeReader.Result result = read("/a", FIVE);
@@ -30,8 +39,10 @@ class SubtreeReaderTest {
         assertThat(keys.takeReads()).containsExactly("/a", "/a/b");
     }
 
-    @Test
-    void aKeyIsASubtreeOfItsOwn() {
+    @ParameterizedTest
+    @EnumSource
+    void readsSingleKey(ApiVersion api) {
+        keys.use(api);
         keys.put("/k", "v");
         assertThat(read("/k", FIVE))
                 .isEqualTo(new SubtreeReader.Result.Read(
@@ -39,38 +50,41 @@ class SubtreeReaderTest {
     }
 
     @Test
-    void readingEndsWhenThereAreMoreNodesThanAllowed() {
-        for (int i = 0; i < 4; i++) {
-            keys.put("/a/" + i, "");
-        }
+    void stopsAtNodeLimit() {
+        keys.use(ApiVersion.V2);
+        keys.putMany(4, i -> "/a/" + i, "");
         assertThat(read("/a", FIVE)).isInstanceOf(SubtreeReader.Result.Read.class);
         keys.put("/a/4", "");
         assertThat(read("/a", FIVE)).isEqualTo(new SubtreeReader.Result.TooLarge(6));
     }
 
     @Test
-    void readingEndsWhenTheValuesAreLargerThanAllowed() {
+    void stopsAtByteLimit() {
+        keys.use(ApiVersion.V2);
         keys.put("/a/k", "\u00e9");
         assertThat(read("/a", new SubtreeReader.Bounds(5, 2))).isInstanceOf(SubtreeReader.Result.Read.class);
         keys.put("/a/l", "1");
         assertThat(read("/a", new SubtreeReader.Bounds(5, 2))).isEqualTo(new SubtreeReader.Result.TooLarge(2));
     }
 
-    @Test
-    void ofADirectoryThatIsTooLargeNoMoreIsTakenInThanAllowed() {
-        for (int i = 0; i < 100; i++) {
-            keys.put("/a/%02d".formatted(i), "");
-        }
+    @ParameterizedTest
+    @EnumSource
+    void stopsWithinLargeDirectory(ApiVersion api) {
+        keys.use(api);
+        keys.putMany(100, i -> "/a/%02d".formatted(i), "");
         assertThat(read("/a", FIVE)).isEqualTo(new SubtreeReader.Result.TooLarge(6));
     }
 
-    @Test
-    void nothingThereIsSaid() {
+    @ParameterizedTest
+    @EnumSource
+    void reportsMissingPath(ApiVersion api) {
+        keys.use(api);
         assertThat(read("/none", FIVE)).isEqualTo(new SubtreeReader.Result.Missing());
     }
 
     @Test
-    void readingEndsWhenItIsToldTo() {
+    void stopsWhenCancelled() {
+        keys.use(ApiVersion.V2);
         keys.put("/a/b/c", "1");
         List<Integer> seen = new ArrayList<>();
         SubtreeReader.Result result =

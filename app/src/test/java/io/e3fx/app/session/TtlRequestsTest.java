@@ -2,29 +2,39 @@ package io.e3fx.app.session;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.e3fx.launcher.client.ApiVersion;
 import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.Ttl;
+import io.e3fx.testkit.TestKit;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 class TtlRequestsTest {
 
-    private final FakeKeys keys = new FakeKeys();
+    @AutoClose
+    private final TestKit kit = new TestKit();
+
+    private final KitKeys keys = new KitKeys(kit, ApiVersion.V3);
 
     @Test
     void aLargeSelectionIsNotReadInFullBeforeADialogOpens() {
         List<String> paths = IntStream.range(0, 1000).mapToObj(i -> "/" + i).toList();
-        paths.forEach(path -> keys.put(path, "v"));
+        keys.putMany(paths.size(), paths::get, "v");
         assertThat(probe(paths).isPossible()).as("an unread key may expire").isTrue();
         assertThat(keys.takeReads()).hasSize(TtlRequests.MAX_PROBED_PATHS);
         assertThat(probe(paths.subList(0, TtlRequests.MAX_PROBED_PATHS)).isPossible())
                 .isFalse();
     }
 
-    @Test
-    void theFirstExpiringKeyIsNamed() {
+    @ParameterizedTest
+    @EnumSource
+    void theFirstExpiringKeyIsNamed(ApiVersion api) {
+        keys.use(api);
         keys.put("/a", "v");
         keys.create(Key.of("/b"), Bytes.of("v"), new Ttl.Seconds(60));
         assertThat(probe(List.of("/a", "/b"))).isEqualTo(new TtlRequests.Expiring(keys.node("/b"), false));

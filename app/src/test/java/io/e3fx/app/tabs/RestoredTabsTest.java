@@ -4,21 +4,26 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.fx.Background;
 import io.e3fx.app.fx.FxMailbox;
-import io.e3fx.app.session.FakeKeys;
+import io.e3fx.app.session.KitKeys;
+import io.e3fx.launcher.client.ApiVersion;
 import io.e3fx.launcher.client.Key;
-import io.e3fx.launcher.client.Scheduler;
+import io.e3fx.testkit.TestKit;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class RestoredTabsTest {
 
-    private final FakeKeys access = new FakeKeys();
+    @AutoClose
+    private final TestKit kit = new TestKit();
+
+    private final KitKeys access = new KitKeys(kit, ApiVersion.V3);
     private final KeyTabsViewModel tabs = new KeyTabsViewModel(Set::of);
     private final RestoredTabs returning = new RestoredTabs(
-            tabs, access, new Background(Runnable::run, new FxMailbox(Scheduler.SYSTEM, Runnable::run)), Key.ROOT);
+            tabs, access, new Background(Runnable::run, new FxMailbox(kit.clock(), Runnable::run)), Key.ROOT);
     private OpenTabs remembered = OpenTabs.none();
 
     @BeforeEach
@@ -30,7 +35,7 @@ class RestoredTabsTest {
     }
 
     @Test
-    void theTabsOfBeforeAreOpenAgainApartFromThoseWhoseKeyIsGone() {
+    void restoresTabsOfExistingKeys() {
         open(List.of("/a", "/gone", "/d"), "/d");
         assertThat(tabs.paths()).isEqualTo(List.of(Key.of("/a"), Key.of("/d")));
         assertThat(tabs.tabsProperty().get().shown()).contains(Key.of("/d"));
@@ -38,14 +43,14 @@ class RestoredTabsTest {
     }
 
     @Test
-    void whenTheOneThatWasShownIsGoneTheRootStays() {
+    void showsRootIfActiveKeyIsMissing() {
         open(List.of("/a", "/gone"), "/gone");
         assertThat(tabs.paths()).isEqualTo(List.of(Key.of("/a"), Key.ROOT));
         assertThat(tabs.tabsProperty().get().shown()).contains(Key.ROOT);
     }
 
     @Test
-    void whoHasLookedAtSomethingMeanwhileIsNotDisturbed() {
+    void keepsTabThatUserSelectedMeanwhile() {
         tabs.show(Key.of("/d/two"));
         open(List.of("/a", "/d/two"), "/a");
         assertThat(tabs.paths()).isEqualTo(List.of(Key.of("/a"), Key.of("/d/two")));
@@ -53,7 +58,7 @@ class RestoredTabsTest {
     }
 
     @Test
-    void onlyWhatStaysIsRememberedAndNothingOnceThePageIsClosed() {
+    void storesOnlyPinnedTabsUntilClosed() {
         open(List.of(), "");
         tabs.open(Key.of("/a"));
         tabs.show(Key.of("/d"));

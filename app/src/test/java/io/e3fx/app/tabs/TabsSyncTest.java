@@ -6,24 +6,27 @@ import io.e3fx.app.editor.EditorViewModel;
 import io.e3fx.app.fx.Background;
 import io.e3fx.app.fx.FxMailbox;
 import io.e3fx.app.keys.KeyTreeViewModel;
-import io.e3fx.app.session.FakeKeys;
+import io.e3fx.app.session.KitKeys;
 import io.e3fx.app.tabs.KeyTabs.Tab;
+import io.e3fx.launcher.client.ApiVersion;
 import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.Key;
-import io.e3fx.launcher.client.Scheduler;
-import java.time.Instant;
+import io.e3fx.testkit.TestKit;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class TabsSyncTest {
 
-    private final FakeKeys access = new FakeKeys();
-    private final Background background = new Background(Runnable::run, new FxMailbox(Scheduler.SYSTEM, Runnable::run));
-    private final KeyTreeViewModel keys = new KeyTreeViewModel(Key.ROOT, true, access, background, Object::toString);
-    private final EditorViewModel editor =
-            new EditorViewModel(access, background, () -> Instant.EPOCH, keys::knownDirectory);
+    @AutoClose
+    private final TestKit kit = new TestKit();
+
+    private final KitKeys access = new KitKeys(kit, ApiVersion.V3);
+    private final Background background = new Background(Runnable::run, new FxMailbox(kit.clock(), Runnable::run));
+    private final KeyTreeViewModel keys = new KeyTreeViewModel(Key.ROOT, false, access, background, Object::toString);
+    private final EditorViewModel editor = new EditorViewModel(access, background, kit.clock(), keys::knownDirectory);
     private final KeyTabsViewModel tabs = new KeyTabsViewModel(editor::draftKeys);
 
     @BeforeEach
@@ -35,7 +38,7 @@ class TabsSyncTest {
     }
 
     @Test
-    void whatIsChosenInTheTreeIsShownAndTakesOverThePreview() {
+    void treeSelectionReplacesPreviewTab() {
         keys.select(Optional.of(Key.of("/a/one")));
         keys.select(Optional.of(Key.of("/b/two")));
         assertThat(tabs.paths()).isEqualTo(List.of(Key.of("/b/two")));
@@ -43,7 +46,7 @@ class TabsSyncTest {
     }
 
     @Test
-    void aTabThatIsShownIsChosenInTheTreeWhichOpensTheWayToIt() {
+    void showingTabRevealsKeyInTree() {
         tabs.open(Key.of("/a/one"));
         tabs.open(Key.of("/b/two"));
         tabs.show(Key.of("/a/one"));
@@ -54,7 +57,7 @@ class TabsSyncTest {
     }
 
     @Test
-    void afterTheLastTabIsClosedNothingIsChosenAndTheSameKeyCanBeChosenAgain() {
+    void closingLastTabClearsSelection() {
         keys.select(Optional.of(Key.of("/a/one")));
         tabs.close(_ -> true);
         assertThat(keys.selectedProperty().get()).isEmpty();
@@ -64,7 +67,7 @@ class TabsSyncTest {
     }
 
     @Test
-    void aKeyThatIsEditedStays() {
+    void editingPinsTab() {
         keys.select(Optional.of(Key.of("/a/one")));
         editor.edit();
         keys.select(Optional.of(Key.of("/b/two")));
@@ -72,7 +75,7 @@ class TabsSyncTest {
     }
 
     @Test
-    void aDraftOutlivesItsTabAndComesBackInOneThatStays() {
+    void draftSurvivesItsTabAndReopensPinned() {
         keys.select(Optional.of(Key.of("/a/one")));
         editor.edit();
         editor.type(Bytes.of("mine"));

@@ -13,29 +13,20 @@ import io.e3fx.app.session.ClusterAccess;
 import io.e3fx.app.session.ClusterView;
 import io.e3fx.app.session.ConnectionCheck;
 import io.e3fx.app.session.ConnectionFinding;
-import io.e3fx.app.session.KubernetesGuard;
-import io.e3fx.app.session.LoggedRequest;
-import io.e3fx.app.session.Problem;
 import io.e3fx.app.session.ReadResult;
 import io.e3fx.app.session.Session;
 import io.e3fx.app.session.SubtreeReader;
 import io.e3fx.app.session.WatchUpdate;
-import io.e3fx.app.session.WriteResult;
 import io.e3fx.launcher.client.ApiVersion;
-import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.ClientLimits;
 import io.e3fx.launcher.client.ClientOptions;
 import io.e3fx.launcher.client.Credentials;
 import io.e3fx.launcher.client.Endpoint;
-import io.e3fx.launcher.client.ErrorCode;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
 import io.e3fx.launcher.client.Maintenance;
-import io.e3fx.launcher.client.Ttl;
 import io.e3fx.launcher.client.UnavailableException;
 import io.e3fx.launcher.client.WatchStream;
-import io.e3fx.launcher.client.WritableKeys;
-import io.e3fx.launcher.client.Write;
 import io.e3fx.launcher.client.tls.TlsFiles;
 import io.e3fx.launcher.client.v3.V3Client;
 import io.e3fx.testkit.FreePorts;
@@ -46,11 +37,8 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Queue;
 import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.LinkedBlockingQueue;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -58,17 +46,15 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.testfx.util.WaitForAsyncUtils;
 
-/** Connecting to the v3 API of the real etcd: ports, users, permissions and keepalive. */
+/** Connecting to the v3 API of the real etcd: ports, TLS, keepalive and resumed watches. */
 @Timeout(120)
 class V3ConnectionIT {
-    private static final String ROOT = "--user=root:r ";
 
     @TempDir
     private Path folder;
 
     private final BlockingQueue<WatchUpdate> updates = new LinkedBlockingQueue<>();
     private final BlockingQueue<ClusterView> views = new LinkedBlockingQueue<>();
-    private final Queue<LoggedRequest> requests = new ConcurrentLinkedQueue<>();
     private final List<AutoCloseable> opened = new ArrayList<>();
     private final List<String> etcdctlFlags = new ArrayList<>();
     private OneMember member;
@@ -165,39 +151,6 @@ class V3ConnectionIT {
     }
 
     @Test
-    void aLearnerAmongTheEndpointsIsSkipped() throws Exception {
-        start();
-        String url = "http://127.0.0.1:" + FreePorts.next();
-        String peer = "http://127.0.0.1:" + FreePorts.next();
-        String added = Etcdctl.run(
-                List.of(etcdctlFlags.getFirst(), "member", "add", "two", "--learner", "--peer-urls=" + peer));
-        Process learner = new ProcessBuilder(
-                        "etcd",
-                        "--name=two",
-                        "--data-dir=" + folder.resolve("learner"),
-                        "--listen-client-urls=" + url,
-                        "--advertise-client-urls=" + url,
-                        "--listen-peer-urls=" + peer,
-                        "--initial-advertise-peer-urls=" + peer,
-                        "--initial-cluster-state=existing",
-                        "--initial-cluster=" + added.replaceAll("(?s).*_CLUSTER=\"([^\"]+)\".*", "$1"))
-                .redirectErrorStream(true)
-                .redirectOutput(folder.resolve("learner.log").toFile())
-                .start();
-        closeLater(() -> learner.destroyForcibly().waitFor());
-        var _ = Etcdctl.run(List.of("--endpoints=" + url, "get", "x", "--consistency=s"));
-        ClusterAccess access =
-                ClusterAccess.of(Endpoint.parseList(url + "," + member.url())).with(ApiVersion.V3);
-
-        assertPassesTheCheck(access);
-        Session session = open(access);
-        assertThat(session.keys().write(new Write.Set(Key.of("/a"), Bytes.of("1"), Ttl.NONE)))
-                .isInstanceOf(WriteResult.Done.class);
-        session.start();
-        assertThat(next(WatchUpdate.Live.class).endpoint()).isEqualTo(Endpoint.parse(member.url()));
-    }
-
-    @Test
     void aResumedWatchIsLiveOnlyAfterTheMissedChanges() throws Exception {
         CuttableProxy proxy = watchThroughProxy();
         proxy.cut();
@@ -227,40 +180,6 @@ class V3ConnectionIT {
         assertThat(next(WatchUpdate.Live.class).etcdIndex()).isEqualTo(3);
     }
 
-    @Test
-    void theViewIsReloadedAfterAnOutageBecauseTheClusterMayHaveBeenRestored() throws Exception {
-        CuttableProxy proxy = watchThroughProxy();
-        proxy.cut();
-        next(WatchUpdate.Stale.class);
-        WaitForAsyncUtils.waitFor(
-                60,
-                SECONDS,
-                () -> requests.stream()
-                        .anyMatch(sent -> sent.request().isConfirmation()
-                                && sent.problem().isPresent()));
-        proxy.mend();
-
-        assertThat(updates.take()).isInstanceOf(WatchUpdate.Reload.class);
-    }
-
-    @Test
-    void requestsThatRequireALoginAreNotRepeated() throws Exception {
-        start();
-        addUser("u");
-        etcdctl("auth enable");
-        open(access(Optional.empty(), Optional.empty())).start();
-        assertThat(next(WatchUpdate.Stale.class).problem().needsLogin()).isTrue();
-        views.clear();
-        views.take();
-        views.take();
-
-        requests.clear();
-        views.take();
-        views.take();
-        // etcd 3.4 serves MemberList and Status without a login, so there the members are still polled.
-        assertThat(requests).noneMatch(sent -> sent.problem().isPresent());
-    }
-
     /** Watches {@code /a} from revision 2 on, with no other way to the member. */
     private CuttableProxy watchThroughProxy() throws Exception {
         CuttableProxy proxy = closeLater(new CuttableProxy());
@@ -275,25 +194,6 @@ class V3ConnectionIT {
         session.start();
         next(WatchUpdate.Live.class);
         return proxy;
-    }
-
-    @Test
-    void theWritableKeysAreThoseOfTheRolesEvenIfAllKeysAreReadable() throws Exception {
-        Session session = openAs("p");
-        etcdctl(
-                ROOT + "role grant-permission r --from-key read ",
-                ROOT + "role grant-permission r --prefix write /b/c/",
-                ROOT + "role grant-permission r readwrite /a/k");
-
-        WritableKeys writable = session.accounts().orElseThrow().writableKeys();
-
-        assertThat(Stream.of("/a/k", "/b/c/new").map(Key::of)).allMatch(writable::contains);
-        assertThat(Stream.of("/", "/a/k2", "/b/k", "/b/c").map(Key::of)).noneMatch(writable::contains);
-        assertThat(Stream.of("/", "/a", "/b", "/b/c/d").map(Key::of)).allMatch(writable::containsAnyIn);
-        assertThat(Stream.of("/c", "/a/k").map(Key::of)).noneMatch(writable::containsAnyIn);
-
-        etcdctl(ROOT + "auth disable");
-        assertThat(session.accounts().orElseThrow().writableKeys()).isSameAs(WritableKeys.ALL);
     }
 
     @Test
@@ -352,81 +252,6 @@ class V3ConnectionIT {
                 .isFalse();
     }
 
-    @Test
-    void aRefreshPicksUpChangedPermissionsAndAForbiddenKeyIsNotReportedAsMissing() throws Exception {
-        Session session = openAs("p");
-        next(WatchUpdate.Live.class);
-        assertThat(keys(session)).containsExactly("/a/k");
-        assertThat(session.keys().read(Key.of("/a/none"))).isInstanceOf(ReadResult.Missing.class);
-        assertThat(session.keys().read(Key.of("/b/k")) instanceof ReadResult.Failed(Problem.Refused(var error))
-                        && error.is(ErrorCode.UNAUTHORIZED))
-                .as("permission denied")
-                .isTrue();
-
-        etcdctl(ROOT + "role grant-permission r --prefix read /b/", ROOT + "role revoke-permission r --prefix /a/");
-
-        assertThat(keys(session)).containsExactly("/b/k");
-        next(WatchUpdate.Live.class);
-        etcdctl(ROOT + "put /b/k new");
-        assertThat(next(WatchUpdate.Changed.class).event().node().key()).isEqualTo(Key.of("/b/k"));
-    }
-
-    @Test
-    void aRefreshExtendsTheWatchAfterANewLoginHasReadThePermissions() throws Exception {
-        Session session = openAs("p");
-        next(WatchUpdate.Live.class);
-        assertThat(keys(session)).containsExactly("/a/k");
-        etcdctl(ROOT + "role grant-permission r --prefix read /b/");
-        // Setting a password invalidates the user's tokens.
-        new V3Curl(member.url(), List.of("-H", "Authorization: " + rootToken()))
-                .ask("auth/user/changepw", "{\"name\":\"u\",\"password\":\"p\"}");
-        assertThat(session.keys().read(Key.of("/a/k"))).isInstanceOf(ReadResult.Found.class);
-
-        assertThat(keys(session)).containsExactly("/a/k", "/b/k");
-
-        next(WatchUpdate.Live.class);
-        etcdctl(ROOT + "put /b/k new");
-        assertThat(next(WatchUpdate.Changed.class).event().node().key()).isEqualTo(Key.of("/b/k"));
-    }
-
-    @Test
-    void aDeniedReadDoesNotTurnOffTheProtectionOfKubernetesKeys() throws Exception {
-        Session session = openAs("p");
-        etcdctl(
-                ROOT + "put /registry/pods/a k8s:enc:aescbc:v1:key1:x",
-                ROOT + "role grant-permission r --prefix read /registry/");
-        next(WatchUpdate.Live.class);
-        assertThat(keys(session)).contains("/registry/pods/a");
-
-        etcdctl(ROOT + "role revoke-permission r --prefix /registry/");
-        KubernetesGuard guard = new KubernetesGuard(session.keys().revisions(), () -> {});
-        assertThat(guard.check(List.of(), List.of())).isPresent();
-
-        etcdctl(ROOT + "role grant-permission r --prefix read /registry/");
-        assertThat(guard.check(List.of(), List.of())).isPresent();
-        assertThat(guard.state()).isEqualTo(KubernetesGuard.State.GUARDING);
-    }
-
-    @Test
-    void aUserWithoutAPermissionForKubernetesKeysMayWrite() throws Exception {
-        assertThat(new KubernetesGuard(openAs("p").keys().revisions(), () -> {})
-                        .check(List.of(Key.of("/b/k")), List.of()))
-                .isEmpty();
-    }
-
-    @Test
-    void aRejectedPasswordIsNotSentAgain() throws Exception {
-        Session session = openAs("wrong");
-
-        assertThat(next(WatchUpdate.Stale.class).problem().needsLogin()).isTrue();
-        for (int round = 0; round < 3; round++) {
-            assertThat(views.take().members()).isEmpty();
-            assertThat(session.keys().read(Key.of("/a/k"))).isInstanceOf(ReadResult.Failed.class);
-        }
-
-        assertThat(requests).as("one login each for actions and polls").hasSize(2);
-    }
-
     private V3Client impatientClient(CuttableProxy proxy) {
         Duration generous = Duration.ofSeconds(30);
         ClientLimits limits = new ClientLimits(generous, generous, Duration.ofSeconds(6), 1 << 20, 1 << 20, 4000);
@@ -437,21 +262,6 @@ class V3ConnectionIT {
     private void start(String... flags) throws Exception {
         member = closeLater(OneMember.ofEtcdWithoutV2(folder, flags)).awaitServing();
         etcdctlFlags.add("--endpoints=" + member.url());
-    }
-
-    private String rootToken() {
-        return new V3Curl(member.url(), List.of())
-                .ask("auth/authenticate", "{\"name\":\"root\",\"password\":\"r\"}")
-                .replaceAll("(?s).*\"token\":\"([^\"]+)\".*", "$1");
-    }
-
-    private Session openAs(String password) throws Exception {
-        start("--bcrypt-cost=4");
-        addUser("u");
-        etcdctl("auth enable");
-        Session session = open(access(Optional.of(new Credentials("u", password)), Optional.empty()));
-        session.start();
-        return session;
     }
 
     /** Adds keys in {@code /a} and {@code /b}, and a user who may read only the first. */
@@ -472,7 +282,7 @@ class V3ConnectionIT {
     }
 
     private Session open(ClusterAccess access) {
-        return closeLater(new Session(access, updates::add, views::add, requests::add));
+        return closeLater(new Session(access, updates::add, views::add, _ -> {}));
     }
 
     private static void assertPassesTheCheck(ClusterAccess access) throws InterruptedException {

@@ -13,13 +13,17 @@ import io.e3fx.app.operations.TransferRun;
 import io.e3fx.app.operations.TransferSurvey;
 import io.e3fx.app.session.AddressMap;
 import io.e3fx.app.session.ClusterAccess;
-import io.e3fx.app.session.FakeKeys;
+import io.e3fx.app.session.KeyAccess;
 import io.e3fx.app.session.Session;
 import io.e3fx.launcher.client.ApiVersion;
 import io.e3fx.launcher.client.Credentials;
 import io.e3fx.launcher.client.Endpoint;
 import io.e3fx.launcher.client.Key;
+import io.e3fx.testkit.SentRequest;
+import io.e3fx.testkit.TestCluster;
+import io.e3fx.testkit.TestKit;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
@@ -76,13 +80,27 @@ abstract class MutationModelIT {
 
     private static void copyToV2StaysInItsDestination(ModelCluster cluster, Session session) {
         List.of("/odd/d", "/odd//d", "/odd/x/../../outside").forEach(key -> cluster.put(key, key, 0));
-        FakeKeys v2 = new FakeKeys();
-        OperationLimits limits = OperationLimits.defaults();
-        var survey = new TransferSurvey(session.keys(), v2, limits, InstantSource.system())
-                .survey(Transfer.to(Transfer.Kind.TAKE_OVER, Key.of("/odd"), Key.of("/copy")), () -> false, _ -> {});
-        TransferPlan plan = ((TransferSurvey.Result.Planned) survey).plan();
-        new TransferRun(v2, plan, OnExisting.OVERWRITE, limits, InstantSource.system()).run(new ModelRun.Unwatched());
-        assertThat(v2.takeWrites()).extracting(write -> write.key().text()).containsExactly("/copy", "/copy/d");
+        try (TestKit kit = new TestKit()) {
+            TestCluster destination = kit.cluster();
+            try (Session target = new Session(
+                    ClusterAccess.of(destination.endpoints()).in(kit.environment()), _ -> {}, _ -> {}, _ -> {})) {
+                KeyAccess v2 = target.keys();
+                OperationLimits limits = OperationLimits.defaults();
+                var survey = new TransferSurvey(session.keys(), v2, limits, InstantSource.system())
+                        .survey(
+                                Transfer.to(Transfer.Kind.TAKE_OVER, Key.of("/odd"), Key.of("/copy")),
+                                () -> false,
+                                _ -> {});
+                TransferPlan plan = ((TransferSurvey.Result.Planned) survey).plan();
+                kit.clock()
+                        .call(() -> new TransferRun(v2, plan, OnExisting.OVERWRITE, limits, InstantSource.system())
+                                .run(new ModelRun.Unwatched()));
+            }
+            assertThat(destination.traffic().takeRequests())
+                    .filteredOn(SentRequest::isWrite)
+                    .extracting(write -> URI.create(write.target()).getPath())
+                    .containsExactly("/v2/keys/copy", "/v2/keys/copy/d");
+        }
     }
 
     private static void importRejectsUndoubledQuotes(Session session, Path folder) throws IOException {

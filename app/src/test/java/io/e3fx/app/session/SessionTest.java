@@ -1,21 +1,17 @@
 package io.e3fx.app.session;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.e3fx.app.RealEtcd;
 import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.ClusterIdentity;
 import io.e3fx.launcher.client.Credentials;
-import io.e3fx.launcher.client.Endpoint;
 import io.e3fx.launcher.client.Event;
 import io.e3fx.launcher.client.Key;
-import io.e3fx.launcher.client.Scheduler;
 import io.e3fx.launcher.client.Ttl;
 import io.e3fx.launcher.client.http.RawRequest;
 import io.e3fx.launcher.client.v2.V2Client;
-import java.io.IOException;
-import java.nio.file.Path;
+import io.e3fx.testkit.TestCluster;
+import io.e3fx.testkit.TestKit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -23,43 +19,28 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
-/** The watch of a session on the real etcd. */
-class SessionIT {
+/** A v2 session: its watch, writes, login and request log. */
+class SessionTest {
 
-    @TempDir
-    Path folder;
+    @AutoClose
+    private final TestKit kit = new TestKit();
+
+    private final TestCluster cluster = kit.cluster();
 
     private final BlockingQueue<WatchUpdate> updates = new LinkedBlockingQueue<>();
-    private RealEtcd etcd;
-    private V2Client other;
-    private Session session;
 
-    @BeforeEach
-    void start() throws IOException {
-        assumeTrue(RealEtcd.isInstalled(), "the real etcd is not installed (Debian: etcd-server)");
-        etcd = RealEtcd.in(folder);
-        List<Endpoint> endpoints = List.of(Endpoint.parse(etcd.url()));
-        other = new V2Client(endpoints);
-        session = new Session(ClusterAccess.of(endpoints), updates::add, _ -> {}, _ -> {});
-    }
+    @AutoClose
+    private final V2Client other = new V2Client(cluster.endpoints(), kit.options());
 
-    @AfterEach
-    void end() throws InterruptedException {
-        if (etcd != null) {
-            session.close();
-            other.close();
-            etcd.close();
-        }
-    }
+    @AutoClose
+    private final Session session =
+            new Session(ClusterAccess.of(cluster.endpoints()).in(kit.environment()), updates::add, _ -> {}, _ -> {});
 
     @Test
-    void theFirstConnectionAsksForEverythingAndThenTellsEachChange() throws Exception {
+    void reloadsOnConnectAndThenReportsEachChange() throws Exception {
         session.start();
         awaitLive();
         other.set("/a", "1");
@@ -69,7 +50,7 @@ class SessionIT {
     }
 
     @Test
-    void whatHappenedBetweenTwoConnectionsIsToldInOrderAndOnce() throws Exception {
+    void reportsChangesDuringAReconnectOnceAndInOrder() throws Exception {
         session.start();
         awaitLive();
         for (int round = 0; round < 5; round++) {
@@ -102,7 +83,7 @@ class SessionIT {
     private long awaitLive() throws InterruptedException {
         List<WatchUpdate> passed = new ArrayList<>();
         while (true) {
-            WatchUpdate update = next();
+            WatchUpdate update = Queues.take(kit, updates);
             if (update instanceof WatchUpdate.Live live) {
                 assertThat(passed).anyMatch(earlier -> earlier instanceof WatchUpdate.Reload);
                 return live.etcdIndex();
@@ -113,21 +94,15 @@ class SessionIT {
 
     private Event nextChange() throws InterruptedException {
         while (true) {
-            if (next() instanceof WatchUpdate.Changed changed) {
+            if (Queues.take(kit, updates) instanceof WatchUpdate.Changed changed) {
                 return changed.event();
             }
         }
     }
 
-    private WatchUpdate next() throws InterruptedException {
-        WatchUpdate update = updates.poll(15, TimeUnit.SECONDS);
-        assertThat(update).as("something told within 15 s").isNotNull();
-        return update;
-    }
-
     @Test
-    void theCheckPassesAllStepsAndTellsAUserThatIsMissingOrWrong() throws Exception {
-        ClusterAccess nobody = ClusterAccess.of(List.of(Endpoint.parse(etcd.url())));
+    void checkReportsMissingOrWrongCredentials() throws Exception {
+        ClusterAccess nobody = ClusterAccess.of(cluster.endpoints()).in(kit.environment());
         session.start();
         awaitLive();
         assertThat(check(nobody).isUsable()).isTrue();
@@ -145,7 +120,7 @@ class SessionIT {
     }
 
     @Test
-    void aUserWhoseRoleIsForWhatIsBelowADirectoryStartsThereAndIsToldOfChanges() throws Exception {
+    void restrictedUserWatchesTheStartDirectory() throws Exception {
         session.start();
         awaitLive();
         session.keys().create(Key.of("/app/a"), Bytes.of("1"), Ttl.NONE);
@@ -164,25 +139,24 @@ class SessionIT {
         assertThat(check(all.startingAt(Key.of("/app"))).isUsable()).isTrue();
         assertThat(check(all.startingAt(Key.of("/app/none"))).failure())
                 .contains(new ConnectionFinding.NoStart("/app/none"));
-        BlockingQueue<WatchUpdate> told = new LinkedBlockingQueue<>();
-        try (Session here = new Session(all.startingAt(Key.of("/app")), told::add, _ -> {}, _ -> {})) {
+        BlockingQueue<WatchUpdate> received = new LinkedBlockingQueue<>();
+        try (Session here = new Session(all.startingAt(Key.of("/app")), received::add, _ -> {}, _ -> {})) {
             assertThat(here.keys().read(Key.of("/app"))).isInstanceOf(ReadResult.Found.class);
             here.start();
             here.keys().create(Key.of("/app/b"), Bytes.of("2"), Ttl.NONE);
-            WatchUpdate update = told.poll(15, TimeUnit.SECONDS);
+            WatchUpdate update = Queues.take(kit, received);
             assertThat(update).isInstanceOf(WatchUpdate.Reload.class);
-            assertThat(told.poll(15, TimeUnit.SECONDS)).isInstanceOf(WatchUpdate.Live.class);
+            assertThat(Queues.take(kit, received)).isInstanceOf(WatchUpdate.Live.class);
             here.keys().create(Key.of("/app/c"), Bytes.of("3"), Ttl.NONE);
             while (!(update instanceof WatchUpdate.Changed changed)
                     || !changed.event().node().key().equals(Key.of("/app/c"))) {
-                update = told.poll(15, TimeUnit.SECONDS);
-                assertThat(update).as("told in time").isNotNull();
+                update = Queues.take(kit, received);
             }
         }
     }
 
     @Test
-    void whatIsSentIsLoggedWithoutPasswordsAndCanBeSentAgain() throws Exception {
+    void logsRepeatableRequestsWithoutPasswords() throws Exception {
         BlockingQueue<LoggedRequest> sent = new LinkedBlockingQueue<>();
         session.start();
         awaitLive();
@@ -192,7 +166,7 @@ class SessionIT {
             }
         })) {
             logged.keys().create(Key.of("/logged"), Bytes.of("it's \"this\""), Ttl.NONE);
-            LoggedRequest request = sent.poll(5, TimeUnit.SECONDS);
+            LoggedRequest request = Queues.take(kit, sent);
             assertThat(request.status()).hasValue(201);
             assertThat(request.toString()).doesNotContain("s3cret", "YWRhOnMzY3JldA");
             assertThat(logged.run(request.request()))
@@ -203,16 +177,16 @@ class SessionIT {
     }
 
     @Test
-    void aPollWhoseRequestsAreInterruptedBeforeItselfEndsInSilence() throws Exception {
+    void pollExitsQuietlyIfItsRequestsAreInterrupted() throws Exception {
         session.start();
         awaitLive();
-        ClusterAccess access = ClusterAccess.of(List.of(Endpoint.parse(etcd.url())));
+        ClusterAccess access = ClusterAccess.of(cluster.endpoints()).in(kit.environment());
         try (ExecutorService interrupted = Executors.newThreadPerTaskExecutor(task -> new Thread(() -> {
             Thread.currentThread().interrupt();
             task.run();
         }))) {
-            WatchLoop watch = new WatchLoop(
-                    other, Key.ROOT, new ClusterIdentity("/", Scheduler.SYSTEM), _ -> {}, Scheduler.SYSTEM);
+            WatchLoop watch =
+                    new WatchLoop(other, Key.ROOT, new ClusterIdentity("/", kit.clock()), _ -> {}, kit.clock());
             MemberPoll poll = new MemberPoll(
                     other,
                     access,
@@ -220,24 +194,25 @@ class SessionIT {
                     TwinCheck.of(other),
                     _ -> Optional.empty(),
                     interrupted,
-                    Scheduler.SYSTEM,
+                    kit.clock(),
                     _ -> {},
                     _ -> {});
             poll.run();
-            assertThat(Thread.interrupted()).as("told to its thread").isTrue();
+            assertThat(Thread.interrupted()).as("the interrupt is preserved").isTrue();
         }
     }
 
     private ClusterAccess as(String user, String password) {
         return new ClusterAccess(
-                List.of(Endpoint.parse(etcd.url())),
-                Optional.of(new Credentials(user, password)),
-                Optional.empty(),
-                AddressMap.NONE);
+                        cluster.endpoints(),
+                        Optional.of(new Credentials(user, password)),
+                        Optional.empty(),
+                        AddressMap.NONE)
+                .in(kit.environment());
     }
 
-    private static CheckResult check(ClusterAccess access) throws InterruptedException {
-        return new ConnectionCheck(access, Scheduler.SYSTEM, _ -> {}).run();
+    private CheckResult check(ClusterAccess access) {
+        return kit.clock().call(new ConnectionCheck(access, kit.clock(), _ -> {})::run);
     }
 
     private static RawRequest json(String method, String path, String document) {

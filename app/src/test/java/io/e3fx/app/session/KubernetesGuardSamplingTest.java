@@ -2,64 +2,53 @@ package io.e3fx.app.session;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.e3fx.app.OneMember;
-import io.e3fx.app.V3Curl;
 import io.e3fx.app.session.KubernetesGuard.State;
 import io.e3fx.launcher.client.ApiVersion;
 import io.e3fx.launcher.client.Bytes;
-import io.e3fx.launcher.client.Endpoint;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.Mutation;
 import io.e3fx.launcher.client.Ttl;
 import io.e3fx.launcher.client.Write;
 import io.e3fx.launcher.client.http.RawRequest;
+import io.e3fx.testkit.TestCluster;
+import io.e3fx.testkit.TestKit;
 import java.lang.reflect.Method;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 
 /** The guard without a watch, so that only its samples can find the values. */
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Timeout(120)
-class KubernetesGuardIT {
+class KubernetesGuardSamplingTest {
 
     private static final Bytes OBJECT = Bytes.of("k8s\0\n\f\n\2v1\22\6Secret");
     private static final Write PUT = new Write.Set(Key.of("/x"), Bytes.of("1"), Ttl.NONE);
 
     private final AtomicInteger requestCount = new AtomicInteger();
-    private OneMember member;
+
+    @AutoClose
+    private final TestKit kit = new TestKit();
+
+    private final TestCluster cluster = kit.cluster();
+
+    @AutoClose
     private Session session;
+
     private KubernetesGuard guard;
     private KeyAccess keys;
 
-    @BeforeAll
-    void start(@TempDir Path folder) throws Exception {
-        member = OneMember.ofOurs(folder).awaitServing();
-        ClusterAccess access =
-                ClusterAccess.of(Endpoint.parseList(member.url())).with(ApiVersion.V3);
-        session = new Session(access, _ -> {}, _ -> {}, _ -> requestCount.incrementAndGet());
-    }
-
-    @AfterAll
-    void stop() {
-        session.close();
-        member.close();
-    }
-
     @BeforeEach
-    void clear() {
-        new V3Curl(member.url(), List.of()).ask("kv/deleterange", "{\"key\":\"AA==\",\"range_end\":\"AA==\"}");
+    void connect() {
+        session = new Session(
+                ClusterAccess.of(cluster.endpoints()).in(kit.environment()).with(ApiVersion.V3),
+                _ -> {},
+                _ -> {},
+                _ -> requestCount.incrementAndGet());
         guard = new KubernetesGuard(session.keys().revisions(), () -> {});
         keys = guard.guard(session.keys());
     }

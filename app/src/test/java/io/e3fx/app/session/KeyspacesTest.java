@@ -1,58 +1,46 @@
 package io.e3fx.app.session;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.e3fx.app.OneMember;
 import io.e3fx.launcher.client.AccountChange;
 import io.e3fx.launcher.client.Accounts;
 import io.e3fx.launcher.client.ApiVersion;
 import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.ClusterClient;
 import io.e3fx.launcher.client.Credentials;
-import io.e3fx.launcher.client.Endpoint;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyCount;
 import io.e3fx.launcher.client.KeyCount.Precision;
 import io.e3fx.launcher.client.Permission;
 import io.e3fx.launcher.client.Ttl;
 import io.e3fx.launcher.client.Write;
-import java.nio.file.Path;
+import io.e3fx.testkit.MemberFlags;
+import io.e3fx.testkit.TestKit;
+import java.time.Duration;
 import java.time.Instant;
-import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-import org.testfx.util.WaitForAsyncUtils;
 
-/** Key counts and their load on the real etcd. */
-class KeyspacesIT {
+/** Key counts and their load on the cluster. */
+class KeyspacesTest {
 
     private static final String POLL_V2 = "/v2/members";
     private static final String POLL_V3 = "/v3/cluster/member/list";
 
-    @TempDir
-    Path folder;
+    @AutoClose
+    private final TestKit kit = new TestKit();
 
     private final Deque<AutoCloseable> resources = new ArrayDeque<>();
     private final List<LoggedRequest> sent = new CopyOnWriteArrayList<>();
     private volatile KeyCounts counts = KeyCounts.NONE;
     private Instant now = Instant.EPOCH;
-
-    @BeforeAll
-    static void findEtcd() {
-        assumeTrue(OneMember.isEtcdInstalled(), "the real etcd is not installed (Debian: etcd-server)");
-    }
 
     @AfterEach
     void close() throws Exception {
@@ -63,12 +51,14 @@ class KeyspacesIT {
 
     @Test
     void aDisabledV2ApiIsNotProbedAgain() throws Exception {
-        ClusterAccess access = access(OneMember.ofEtcdWithoutV2(folder));
+        ClusterAccess access = access(MemberFlags.DEFAULT.withoutV2());
         KeyspaceSession session = open(keyspaces(), access);
-        await(() -> requests("/v2/keys") == 3 && counts.of(ApiVersion.V3).isPresent());
+        advancePolls(POLL_V3);
+        assertThat(requests("/v2/keys")).isEqualTo(3);
+        assertThat(counts.of(ApiVersion.V3)).isPresent();
 
         session.reconnect();
-        awaitPolls(POLL_V3);
+        advancePolls(POLL_V3);
 
         assertThat(requests("/v2/keys")).isEqualTo(3);
         assertThat(counts.serves(ApiVersion.V2)).isFalse();
@@ -76,40 +66,42 @@ class KeyspacesIT {
 
     @Test
     void onlyTheShownKeyspacePollsTheMembers() throws Exception {
-        ClusterAccess access = access(OneMember.ofEtcd(folder));
+        ClusterAccess access = access(MemberFlags.DEFAULT);
         Keyspaces keyspaces = keyspaces();
         open(keyspaces, access);
         open(keyspaces, access.with(ApiVersion.V2));
-        awaitPolls(POLL_V3);
+        advancePolls(POLL_V3);
         assertThat(requests(POLL_V2)).isZero();
 
         keyspaces.show(ApiVersion.V2);
         long before = requests(POLL_V3);
-        awaitPolls(POLL_V2);
+        advancePolls(POLL_V2);
         assertThat(requests(POLL_V3)).as("at most the round in progress").isLessThanOrEqualTo(before + 1);
     }
 
     @Test
     void updatesOfWatchedKeysCauseNoCount() throws Exception {
-        ClusterAccess access = access(OneMember.ofEtcdWithoutV2(folder));
+        ClusterAccess access = access(MemberFlags.DEFAULT.withoutV2());
         ClusterClient writer = client(access);
         put(writer, "/a");
         open(keyspaces(), access);
-        await(() -> counts.of(ApiVersion.V3).equals(count(1, Precision.EXACT)));
+        advancePolls(POLL_V3);
+        assertThat(counts.of(ApiVersion.V3)).isEqualTo(count(1, Precision.EXACT));
 
         put(writer, "/a");
-        awaitPolls(POLL_V3);
+        advancePolls(POLL_V3);
         assertThat(v3Counts()).isEqualTo(1);
 
         put(writer, "/b");
-        await(() -> counts.of(ApiVersion.V3).equals(count(2, Precision.EXACT)));
+        advancePolls(POLL_V3);
+        assertThat(counts.of(ApiVersion.V3)).isEqualTo(count(2, Precision.EXACT));
     }
 
     @Test
     void aCountIsRepeatedOnlyAfterAChangeAndAPause() throws Exception {
-        ClusterAccess access = access(OneMember.ofEtcdWithoutV2(folder));
+        ClusterAccess access = access(MemberFlags.DEFAULT.withoutV2());
         ClusterClient writer = client(access);
-        RequestLog eachTakesASecond = new RequestLog(LoggedRequest.Origin.POLL, InstantSource.system(), request -> {
+        RequestLog eachTakesASecond = new RequestLog(LoggedRequest.Origin.POLL, kit.clock(), request -> {
             now = now.plusSeconds(1);
             sent.add(request);
         });
@@ -129,7 +121,7 @@ class KeyspacesIT {
 
     @Test
     void aV2CountStopsAtItsLimits() throws Exception {
-        ClusterAccess access = access(OneMember.ofEtcd(folder)).with(ApiVersion.V2);
+        ClusterAccess access = access(MemberFlags.DEFAULT).with(ApiVersion.V2);
         ClusterClient client = client(access);
         for (int i = 0; i < 50; i++) {
             put(client, "/d" + i + "/k");
@@ -149,7 +141,7 @@ class KeyspacesIT {
 
     @Test
     void aLimitedUserIsShownTheCountOfTheReadableKeys() throws Exception {
-        ClusterAccess access = access(OneMember.ofEtcd(folder));
+        ClusterAccess access = access(MemberFlags.DEFAULT);
         ClusterClient admin = client(access);
         put(admin, "/app/a");
         put(admin, "/other/b");
@@ -169,17 +161,12 @@ class KeyspacesIT {
 
         open(keyspaces(), access.as(ann, Accounts.UNKNOWN));
 
-        await(() -> counts.of(ApiVersion.V3).equals(count(1, Precision.EXACT)));
-    }
-
-    private ClusterAccess access(OneMember member) throws InterruptedException {
-        return ClusterAccess.of(
-                        Endpoint.parseList(closeLater(member).awaitServing().url()))
-                .with(ApiVersion.V3);
+        advancePolls(POLL_V3);
+        assertThat(counts.of(ApiVersion.V3)).isEqualTo(count(1, Precision.EXACT));
     }
 
     private Keyspaces keyspaces() {
-        return closeLater(new Keyspaces(next -> counts = next, InstantSource.system()));
+        return closeLater(new Keyspaces(next -> counts = next, kit.clock()));
     }
 
     private KeyspaceSession open(Keyspaces keyspaces, ClusterAccess access) {
@@ -217,13 +204,16 @@ class KeyspacesIT {
                 .count();
     }
 
-    /** Lets the counters tick a few times. */
-    private void awaitPolls(String path) throws TimeoutException {
-        long before = requests(path);
-        await(() -> requests(path) >= before + 6);
+    private ClusterAccess access(MemberFlags flags) {
+        return ClusterAccess.of(kit.cluster(1, flags).endpoints())
+                .in(kit.environment())
+                .with(ApiVersion.V3);
     }
 
-    private static void await(Callable<Boolean> condition) throws TimeoutException {
-        WaitForAsyncUtils.waitFor(60, TimeUnit.SECONDS, condition);
+    /** Lets the counters tick a few times. */
+    private void advancePolls(String path) {
+        long before = requests(path);
+        kit.clock().advance(Duration.ofSeconds(10));
+        assertThat(requests(path)).isGreaterThanOrEqualTo(before + 6);
     }
 }

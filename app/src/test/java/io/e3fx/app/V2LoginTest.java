@@ -1,0 +1,84 @@
+package io.e3fx.app;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.e3fx.app.session.ClusterAccess;
+import io.e3fx.app.session.ClusterView;
+import io.e3fx.app.session.LoggedRequest;
+import io.e3fx.app.session.Queues;
+import io.e3fx.app.session.Session;
+import io.e3fx.app.session.WatchUpdate;
+import io.e3fx.launcher.client.Accounts;
+import io.e3fx.launcher.client.Credentials;
+import io.e3fx.launcher.client.Endpoint;
+import io.e3fx.launcher.client.v2.V2Client;
+import io.e3fx.testkit.TestKit;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.function.Predicate;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+
+/** A password that the v2 API no longer accepts. */
+class V2LoginTest {
+
+    @AutoClose
+    private final TestKit kit = new TestKit();
+
+    private final BlockingQueue<WatchUpdate> updates = new LinkedBlockingQueue<>();
+    private final BlockingQueue<ClusterView> views = new LinkedBlockingQueue<>();
+    private final Queue<LoggedRequest> requests = new ConcurrentLinkedQueue<>();
+
+    @Test
+    void aRejectedPasswordIsTriedAgainOnlyOnRequest() throws Exception {
+        List<Endpoint> endpoints = kit.cluster().endpoints();
+        Credentials root = new Credentials("root", "r");
+        try (V2Client admin = new V2Client(endpoints, kit.options().withCredentials(root));
+                Session session = new Session(
+                        ClusterAccess.of(endpoints).in(kit.environment()).as(root, Accounts.UNKNOWN),
+                        updates::add,
+                        views::add,
+                        requests::add)) {
+            admin.auth().putUser("root", "r");
+            admin.auth().putUser("other", "o");
+            admin.auth().grantRoles("other", List.of("root"));
+            admin.auth().enable();
+            session.start();
+            awaitUpdate(WatchUpdate.Live.class::isInstance);
+
+            admin.auth().changePassword("root", "changed");
+            awaitUpdate(update -> update instanceof WatchUpdate.Stale(var problem, var _) && problem.mayNeedLogin());
+            awaitPolls(2);
+            requests.clear();
+            awaitPolls(4);
+            assertThat(requests)
+                    .isNotEmpty()
+                    .noneMatch(request -> request.toString().contains("/v2/keys"));
+            assertThat(Queues.take(kit, views).upCount()).isEqualTo(1);
+
+            try (V2Client other =
+                    new V2Client(endpoints, kit.options().withCredentials(new Credentials("other", "o")))) {
+                other.auth().changePassword("root", "r");
+            }
+            session.reconnect();
+            awaitUpdate(WatchUpdate.Live.class::isInstance);
+        }
+    }
+
+    private void awaitUpdate(Predicate<WatchUpdate> isExpected) throws InterruptedException {
+        WatchUpdate update;
+        do {
+            update = Queues.take(kit, updates);
+        } while (!isExpected.test(update));
+    }
+
+    private void awaitPolls(int count) throws InterruptedException {
+        views.clear();
+        for (int i = 0; i < count; i++) {
+            var _ = Queues.take(kit, views);
+        }
+    }
+}

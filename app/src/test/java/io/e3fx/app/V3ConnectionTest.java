@@ -1,0 +1,257 @@
+package io.e3fx.app;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.e3fx.app.operations.OperationLimits;
+import io.e3fx.app.session.CheckResult;
+import io.e3fx.app.session.CheckStep;
+import io.e3fx.app.session.ClusterAccess;
+import io.e3fx.app.session.ClusterView;
+import io.e3fx.app.session.ConnectionCheck;
+import io.e3fx.app.session.KubernetesGuard;
+import io.e3fx.app.session.LoggedRequest;
+import io.e3fx.app.session.Problem;
+import io.e3fx.app.session.Queues;
+import io.e3fx.app.session.ReadResult;
+import io.e3fx.app.session.Session;
+import io.e3fx.app.session.SubtreeReader;
+import io.e3fx.app.session.WatchUpdate;
+import io.e3fx.app.session.WriteResult;
+import io.e3fx.launcher.client.AccountChange;
+import io.e3fx.launcher.client.Accounts;
+import io.e3fx.launcher.client.ApiVersion;
+import io.e3fx.launcher.client.Bytes;
+import io.e3fx.launcher.client.Credentials;
+import io.e3fx.launcher.client.Endpoint;
+import io.e3fx.launcher.client.ErrorCode;
+import io.e3fx.launcher.client.Key;
+import io.e3fx.launcher.client.KeyNode;
+import io.e3fx.launcher.client.Permission;
+import io.e3fx.launcher.client.Ttl;
+import io.e3fx.launcher.client.WritableKeys;
+import io.e3fx.launcher.client.Write;
+import io.e3fx.testkit.TestCluster;
+import io.e3fx.testkit.TestKit;
+import java.time.Duration;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+
+/** A v3 session: learners, outages, users and permissions. */
+class V3ConnectionTest {
+
+    private static final String PASSWORD = "u-password";
+
+    @AutoClose
+    private final TestKit kit = new TestKit();
+
+    private final TestCluster cluster = kit.cluster();
+    private final BlockingQueue<WatchUpdate> updates = new LinkedBlockingQueue<>();
+    private final BlockingQueue<ClusterView> views = new LinkedBlockingQueue<>();
+    private final Queue<LoggedRequest> requests = new ConcurrentLinkedQueue<>();
+
+    @AutoClose
+    private Session opened;
+
+    @Test
+    void aLearnerAmongTheEndpointsIsSkipped() throws Exception {
+        Endpoint voter = cluster.endpoints().getFirst();
+        ClusterAccess access = ClusterAccess.of(List.of(cluster.addLearner().endpoint(), voter))
+                .in(kit.environment())
+                .with(ApiVersion.V3);
+        assertPassesTheCheck(access);
+        Session session = open(access);
+        assertThat(session.keys().write(new Write.Set(Key.of("/a"), Bytes.of("1"), Ttl.NONE)))
+                .isInstanceOf(WriteResult.Done.class);
+        session.start();
+        assertThat(next(WatchUpdate.Live.class).endpoint()).isEqualTo(voter);
+    }
+
+    @Test
+    void theViewIsReloadedAfterAnOutageBecauseTheClusterMayHaveBeenRestored() throws Exception {
+        cluster.put("/a/k", "v");
+        open(access().startingAt(Key.of("/a"))).start();
+        next(WatchUpdate.Live.class);
+        cluster.member("m1").kill();
+        next(WatchUpdate.Stale.class);
+        kit.clock().advance(Duration.ofSeconds(1));
+        cluster.member("m1").start();
+        assertThat(Queues.take(kit, updates)).isInstanceOf(WatchUpdate.Reload.class);
+    }
+
+    @Test
+    void requestsThatRequireALoginAreNotRepeated() throws Exception {
+        enableAuth();
+        open(access()).start();
+        assertThat(next(WatchUpdate.Stale.class).problem().needsLogin()).isTrue();
+        views.clear();
+        Queues.take(kit, views);
+        Queues.take(kit, views);
+
+        requests.clear();
+        Queues.take(kit, views);
+        Queues.take(kit, views);
+        assertThat(requests).noneMatch(sent -> sent.problem().isPresent());
+    }
+
+    @Test
+    void theWritableKeysAreThoseOfTheRolesEvenIfAllKeysAreReadable() throws Exception {
+        Session session = openAs(PASSWORD);
+        apply(new AccountChange.Allow("u", reading("")));
+        apply(new AccountChange.Allow(
+                "u", new Permission(new Permission.Keys.Prefix(Bytes.of("/b/c/")), Permission.Access.WRITE)));
+        apply(new AccountChange.Allow(
+                "u", new Permission(new Permission.Keys.Key(Bytes.of("/a/k")), Permission.Access.READ_WRITE)));
+
+        WritableKeys writable = session.accounts().orElseThrow().writableKeys();
+
+        assertThat(Stream.of("/a/k", "/b/c/new").map(Key::of)).allMatch(writable::contains);
+        assertThat(Stream.of("/", "/a/k2", "/b/k", "/b/c").map(Key::of)).noneMatch(writable::contains);
+        assertThat(Stream.of("/", "/a", "/b", "/b/c/d").map(Key::of)).allMatch(writable::containsAnyIn);
+        assertThat(Stream.of("/c", "/a/k").map(Key::of)).noneMatch(writable::containsAnyIn);
+
+        apply(new AccountChange.Disable());
+        assertThat(session.accounts().orElseThrow().writableKeys()).isSameAs(WritableKeys.ALL);
+    }
+
+    @Test
+    void aRefreshPicksUpChangedPermissionsAndAForbiddenKeyIsNotReportedAsMissing() throws Exception {
+        Session session = openAs(PASSWORD);
+        next(WatchUpdate.Live.class);
+        assertThat(keys(session)).containsExactly("/a/k");
+        assertThat(session.keys().read(Key.of("/a/none"))).isInstanceOf(ReadResult.Missing.class);
+        assertThat(session.keys().read(Key.of("/b/k")) instanceof ReadResult.Failed(Problem.Refused(var error))
+                        && error.is(ErrorCode.UNAUTHORIZED))
+                .as("permission denied")
+                .isTrue();
+
+        apply(new AccountChange.Allow("u", reading("/b/")));
+        apply(new AccountChange.Forbid("u", reading("/a/")));
+
+        assertThat(keys(session)).containsExactly("/b/k");
+        next(WatchUpdate.Live.class);
+        cluster.put("/b/k", "new");
+        assertThat(next(WatchUpdate.Changed.class).event().node().key()).isEqualTo(Key.of("/b/k"));
+    }
+
+    @Test
+    void aRefreshExtendsTheWatchAfterANewLoginHasReadThePermissions() throws Exception {
+        Session session = openAs(PASSWORD);
+        next(WatchUpdate.Live.class);
+        assertThat(keys(session)).containsExactly("/a/k");
+        apply(new AccountChange.Allow("u", reading("/b/")));
+        // Setting a password invalidates the user's tokens.
+        apply(new AccountChange.SetPassword(new Credentials("u", PASSWORD)));
+        assertThat(session.keys().read(Key.of("/a/k"))).isInstanceOf(ReadResult.Found.class);
+
+        assertThat(keys(session)).containsExactly("/a/k", "/b/k");
+
+        next(WatchUpdate.Live.class);
+        cluster.put("/b/k", "new");
+        assertThat(next(WatchUpdate.Changed.class).event().node().key()).isEqualTo(Key.of("/b/k"));
+    }
+
+    @Test
+    void aDeniedReadDoesNotTurnOffTheProtectionOfKubernetesKeys() throws Exception {
+        Session session = openAs(PASSWORD);
+        cluster.put("/registry/pods/a", "k8s:enc:aescbc:v1:key1:x");
+        apply(new AccountChange.Allow("u", reading("/registry/")));
+        next(WatchUpdate.Live.class);
+        assertThat(keys(session)).contains("/registry/pods/a");
+
+        apply(new AccountChange.Forbid("u", reading("/registry/")));
+        KubernetesGuard guard = new KubernetesGuard(session.keys().revisions(), () -> {});
+        assertThat(guard.check(List.of(), List.of())).isPresent();
+
+        apply(new AccountChange.Allow("u", reading("/registry/")));
+        assertThat(guard.check(List.of(), List.of())).isPresent();
+        assertThat(guard.state()).isEqualTo(KubernetesGuard.State.GUARDING);
+    }
+
+    @Test
+    void aUserWithoutAPermissionForKubernetesKeysMayWrite() throws Exception {
+        assertThat(new KubernetesGuard(openAs(PASSWORD).keys().revisions(), () -> {})
+                        .check(List.of(Key.of("/b/k")), List.of()))
+                .isEmpty();
+    }
+
+    @Test
+    void aRejectedPasswordIsNotSentAgain() throws Exception {
+        Session session = openAs("wrong");
+
+        assertThat(next(WatchUpdate.Stale.class).problem().needsLogin()).isTrue();
+        for (int round = 0; round < 3; round++) {
+            assertThat(Queues.take(kit, views).members()).isEmpty();
+            assertThat(session.keys().read(Key.of("/a/k"))).isInstanceOf(ReadResult.Failed.class);
+        }
+
+        assertThat(requests).as("one login each for actions and polls").hasSize(2);
+    }
+
+    private void assertPassesTheCheck(ClusterAccess access) {
+        CheckResult result = kit.clock().call(new ConnectionCheck(access, kit.clock(), _ -> {})::run);
+        assertThat(result.api()).as("%s", result).contains(ApiVersion.V3);
+        assertThat(result.step(CheckStep.AUTH)).as("%s", result).containsInstanceOf(CheckResult.Step.Passed.class);
+    }
+
+    private static List<String> keys(Session session) {
+        // Refresh begins with a listing of the top directory.
+        assertThat(session.keys().read(Key.ROOT)).isInstanceOf(ReadResult.Found.class);
+        var read = new SubtreeReader(session.keys(), OperationLimits.defaults().planned())
+                .read(Key.ROOT, () -> false, _ -> {});
+        return ((SubtreeReader.Result.Read) read)
+                .subtree().nodes().stream()
+                        .filter(node -> !node.isDirectory())
+                        .map(KeyNode::key)
+                        .sorted()
+                        .map(Key::toString)
+                        .toList();
+    }
+
+    private <T> T next(Class<T> type) throws InterruptedException {
+        while (true) {
+            WatchUpdate update = Queues.take(kit, updates);
+            if (type.isInstance(update)) {
+                return type.cast(update);
+            }
+        }
+    }
+
+    /** Adds keys in {@code /a} and {@code /b}, and a user who may read only the first. */
+    private void enableAuth() throws Exception {
+        cluster.put("/a/k", "v");
+        cluster.put("/b/k", "v");
+        cluster.addUser("u");
+        cluster.enableAuth();
+        apply(new AccountChange.Allow("u", reading("/a/")));
+    }
+
+    private static Permission reading(String prefix) {
+        return new Permission(new Permission.Keys.Prefix(Bytes.of(prefix)), Permission.Access.READ);
+    }
+
+    private void apply(AccountChange change) throws Exception {
+        cluster.otherClient(ApiVersion.V3).accounts().apply(change);
+    }
+
+    private ClusterAccess access() {
+        return ClusterAccess.of(cluster.endpoints()).in(kit.environment()).with(ApiVersion.V3);
+    }
+
+    private Session openAs(String password) throws Exception {
+        enableAuth();
+        open(access().as(new Credentials("u", password), Accounts.UNKNOWN)).start();
+        kit.clock().settle();
+        return opened;
+    }
+
+    private Session open(ClusterAccess access) {
+        opened = new Session(access, updates::add, views::add, requests::add);
+        return opened;
+    }
+}

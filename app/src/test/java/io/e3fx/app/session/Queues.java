@@ -1,0 +1,22 @@
+package io.e3fx.app.session;
+
+import io.e3fx.testkit.TestKit;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.TimeUnit;
+
+/** Reads what a session reports, in virtual time. */
+public final class Queues {
+
+    private Queues() {}
+
+    /** Advances the clock until there is an element. */
+    public static <T> T take(TestKit kit, BlockingQueue<T> queue) throws InterruptedException {
+        T next = kit.clock()
+                .await(Duration.ofSeconds(15), nanos -> Optional.ofNullable(queue.poll(nanos, TimeUnit.NANOSECONDS)))
+                .orElseThrow();
+        kit.clock().settle();
+        return next;
+    }
+}

@@ -115,6 +115,9 @@ public enum AwkwardCluster {
         }
     };
 
+    /** The revisions that {@link #writeLatestKeys} adds. */
+    private static final int LATEST_WRITES = 4;
+
     private final int voterCount;
 
     AwkwardCluster(int voterCount) {
@@ -125,7 +128,7 @@ public enum AwkwardCluster {
         Fixture fixture = new Fixture(kit, kit.cluster(voterCount, flags()));
         writeOldKeys(fixture.cluster);
         arrange(fixture);
-        writeLatestKeys(fixture.cluster, "recent");
+        writeLatestKeys(fixture.cluster);
         return fixture;
     }
 
@@ -151,10 +154,10 @@ public enum AwkwardCluster {
         cluster.put("/app/private/key", "old", cluster.grantLease(Duration.ofDays(1)));
     }
 
-    private static void writeLatestKeys(TestCluster cluster, String word) {
-        cluster.put("/app/edited", word);
-        cluster.put("/app/" + word, word);
-        cluster.put("/app/dir/" + word, word);
+    private static void writeLatestKeys(TestCluster cluster) {
+        cluster.put("/app/edited", "recent");
+        cluster.put("/app/recent", "recent");
+        cluster.put("/app/dir/recent", "recent");
         cluster.delete("/app/deleted");
     }
 
@@ -237,7 +240,10 @@ public enum AwkwardCluster {
             }
             mapPorts();
             writeOldKeys(other);
-            writeLatestKeys(other, "twin");
+            long lease = other.entry("/app/dir/leased").orElseThrow().lease();
+            while (other.revision() < cluster.revision() + LATEST_WRITES) {
+                other.put("/app/twin" + other.revision(), "old", lease);
+            }
             twin = Optional.of(other);
         }
 

@@ -6,7 +6,6 @@ import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
 import io.e3fx.launcher.client.Listing;
 import io.e3fx.launcher.client.Mutation;
-import io.e3fx.launcher.client.Scheduler;
 import io.e3fx.launcher.client.Ttl;
 import io.e3fx.launcher.client.Write;
 import java.time.Instant;
@@ -68,10 +67,10 @@ public interface KeyAccess {
      * @param maxInFlight how many single writes are sent at a time
      * @param isStopped asked before each request
      * @param sink receives the results of each request, possibly on several threads
+     * @throws UnsupportedOperationException by default, which suits only a read-only view
      */
     default void apply(Mutation mutation, int maxInFlight, BooleanSupplier isStopped, Consumer<List<GroupWrite>> sink) {
-        new SingleWrites(this, (_, write) -> write(write), isStopped, sink)
-                .apply(mutation, maxInFlight, Scheduler.SYSTEM);
+        throw new UnsupportedOperationException("these keys are read-only");
     }
 
     /** Absent for the v2 API, which has neither revisions nor transactions. */

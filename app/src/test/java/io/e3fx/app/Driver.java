@@ -194,6 +194,12 @@ abstract class Driver {
         robot.write(text);
     }
 
+    /** Tabs to a field and replaces its text. */
+    void enter(String field, String text) {
+        tabTo(field);
+        robot.interact(() -> robot.lookup(field).queryTextInputControl().setText(text));
+    }
+
     boolean hasFocus(String query) {
         return FxExtension.onFx(() -> robot.lookup(query).queryAll().stream().anyMatch(Node::isFocused));
     }

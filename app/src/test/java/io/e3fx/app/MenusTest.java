@@ -6,8 +6,6 @@ import io.e3fx.app.fx.FxExtension;
 import io.e3fx.app.fx.Texts;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.search.SearchTool;
-import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import javafx.scene.Node;
@@ -19,33 +17,22 @@ import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 import javafx.stage.Stage;
 import org.junit.jupiter.api.Test;
-import org.testfx.framework.junit5.Start;
 
-/** The menus, the palette, the details and dialogs of a window that is connected to a member. */
-class MenusIT extends V3Window {
-
-    @Start
-    void start(Stage stage) throws IOException {
-        open(stage);
-    }
-
-    @Override
-    OneMember member(Path folder) throws IOException {
-        return OneMember.ofOurs(folder);
-    }
+/** The menus, the palette, the details and the dialogs of a connected window. */
+class MenusTest extends KitWindow {
 
     @Test
     void escapeClosesTheHistoryWhereverTheFocusIs() {
         put("/app/a", "first");
         put("/app/a", "second");
         put("/app/gone", "");
-        ask("deleterange", "{\"key\":\"L2FwcC9nb25l\"}");
+        cluster.delete("/app/gone");
         connect();
         driver.reveal("/app/a");
         for (AppCommand command : List.of(AppCommand.HISTORY, AppCommand.DELETED, AppCommand.BROWSE_REVISION)) {
             for (int stop = 0, stops = 1; stop < stops; stop++) {
                 driver.choose(command);
-                driver.await(
+                driver.expect(
                         "the content",
                         () -> Stream.of("#history-browse", "#deleted-keys .list-cell:filled", "#revision-tree")
                                 .anyMatch(driver::isUsable));
@@ -57,7 +44,7 @@ class MenusIT extends V3Window {
                 Node control = controls.get(Math.min(stop, stops - 1));
                 driver.robot().interact(control::requestFocus);
                 driver.press(KeyCode.ESCAPE);
-                driver.await(command.name() + " closes from " + control, () -> !dialog.isShowing());
+                driver.expect(command.name() + " closes from " + control, () -> !dialog.isShowing());
             }
         }
     }
@@ -69,9 +56,9 @@ class MenusIT extends V3Window {
         put("/app/beta", "other");
         connect();
         driver.reveal("/app/beta");
-        driver.await("the loaded keys", () -> driver.isInTree("/app/alpha"));
+        driver.expect("the loaded keys", () -> driver.isInTree("/app/alpha"));
         runInPalette("alph", "/app/alpha");
-        driver.await("the history", () -> driver.shows("Version 1, revision 2") && driver.shows("first"));
+        driver.expect("the history", () -> driver.shows("Version 1, revision 2") && driver.shows("first"));
         assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
 
         MenuButton copyAs = driver.robot().lookup("#copy-as").queryAs(MenuButton.class);
@@ -85,11 +72,11 @@ class MenusIT extends V3Window {
 
         CheckMenuItem bookmark = (CheckMenuItem) driver.menuItem(SearchTool.BOOKMARK);
         driver.press(KeyCode.SHORTCUT, KeyCode.B);
-        driver.await("the check mark", bookmark::isSelected);
+        driver.expect("the check mark", bookmark::isSelected);
         driver.press(KeyCode.ALT, KeyCode.LEFT);
-        driver.await("the key before", () -> driver.value().equals("other") && !bookmark.isSelected());
+        driver.expect("the key before", () -> driver.value().equals("other") && !bookmark.isSelected());
         driver.click("#go-forward");
-        driver.await("the key after", () -> driver.value().equals("second") && bookmark.isSelected());
+        driver.expect("the key after", () -> driver.value().equals("second") && bookmark.isSelected());
         assertThat(driver.menuItem(AppCommand.FORWARD).isDisable()).isTrue();
 
         driver.choose(AppCommand.FOCUS_TREE);
@@ -99,17 +86,17 @@ class MenusIT extends V3Window {
                 .interact(() -> tree.fireEvent(
                         new KeyEvent(KeyEvent.KEY_PRESSED, "", "", KeyCode.BACK_SPACE, false, false, false, true)));
         driver.click("#dialog-action");
-        driver.await("the deletion", () -> !driver.isInTree("/app/alpha"));
+        driver.expect("the deletion", () -> !driver.isInTree("/app/alpha"));
     }
 
     @Test
     void defragmentingProductionIsNotCalledAChangeOfKeys() {
         connect();
         driver.choose(AppCommand.PRODUCTION);
-        driver.await("the check mark", ((CheckMenuItem) driver.menuItem(AppCommand.PRODUCTION))::isSelected);
+        driver.expect("the check mark", ((CheckMenuItem) driver.menuItem(AppCommand.PRODUCTION))::isSelected);
         runInPalette("defrag", Texts.load().get("maintenance.DEFRAGMENT.title"));
         driver.click("#dialog-action");
-        driver.await("the confirmation", () -> driver.hasFocus("#production-word"));
+        driver.expect("the confirmation", () -> driver.hasFocus("#production-word"));
         assertThat(Screenshots.windows().getLast().getTitle())
                 .contains("production")
                 .doesNotContain("keys");
@@ -118,7 +105,7 @@ class MenusIT extends V3Window {
     private void runInPalette(String typed, String firstTitle) {
         driver.choose(AppCommand.PALETTE);
         driver.type(typed);
-        driver.await(
+        driver.expect(
                 firstTitle,
                 () ->
                         driver

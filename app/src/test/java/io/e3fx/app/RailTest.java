@@ -9,56 +9,36 @@ import io.e3fx.app.fx.FxExtension;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.launcher.client.ApiVersion;
 import io.e3fx.launcher.client.Bytes;
-import java.io.IOException;
-import java.nio.file.Path;
 import javafx.geometry.Bounds;
 import javafx.scene.Node;
 import javafx.scene.input.KeyCode;
-import javafx.stage.Stage;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.testfx.framework.junit5.Start;
 
 /** The navigation rail in a window of 1280x800. */
-class RailIT extends V3Window {
+class RailTest extends KitWindow {
 
-    @Override
-    OneMember member(Path folder) throws IOException {
-        return OneMember.ofOurs(folder);
-    }
-
-    /** On its own stage, since other tests resize the shared one. */
-    @Start
-    void start(Stage shared) throws IOException {
-        Stage stage = new Stage();
-        open(stage);
-        stage.setX(0);
-        stage.setY(0);
-        stage.setWidth(1280);
-        stage.setHeight(800);
-    }
-
-    /** One member for all steps, because each start takes seconds. */
-    @Test
-    void pagesShareTheTabWithoutTakingSpaceFromTheKeys() {
+    @BeforeEach
+    void connectWithTwentyKeys() {
+        driver.robot().interact(() -> {
+            wiring.window().window().setWidth(1280);
+            wiring.window().window().setHeight(800);
+        });
         for (int i = 10; i < 30; i++) {
             put("/k" + i, "old");
         }
         connect();
-        theTreeKeepsFourteenRowsAboveTheDrawer();
-        shortcutsShowPagesAndTheStripStays();
-        commandsOnKeysNeverActUnseen();
-        thePageSurvivesASwitchOfTheKeyspace();
-        detailsKeepTheirWidthWhenTheConnectionIsReplaced();
     }
 
-    private void theTreeKeepsFourteenRowsAboveTheDrawer() {
-        driver.await("the keys", () -> driver.isInTree("/k29"));
+    @Test
+    void theTreeKeepsFourteenRowsAboveTheDrawer() {
+        driver.expect("the keys", () -> driver.isInTree("/k29"));
         driver.click("#tool-changes");
-        driver.await(
+        driver.expect(
                 "the drawer",
                 () -> driver.count(".tool-content") == 1
                         && bounds(".tool-content").getHeight() > 180);
-        driver.await("14 whole rows", () -> {
+        driver.expect("14 whole rows", () -> {
             double bottom = bounds("#key-tree").getMaxY();
             return driver.robot().lookup("#key-tree .key-cell").queryAll().stream()
                             .filter(row -> Driver.isShown(row) && bounds(row).getMaxY() <= bottom)
@@ -67,48 +47,52 @@ class RailIT extends V3Window {
         });
     }
 
-    private void shortcutsShowPagesAndTheStripStays() {
+    @Test
+    void shortcutsShowPagesAndTheStripStays() {
         driver.press(KeyCode.SHORTCUT, KeyCode.DIGIT2);
-        awaitPage("#section-overview");
+        expectPage("#section-overview");
         driver.press(KeyCode.SHORTCUT, KeyCode.DIGIT3);
-        awaitPage("#leases-table");
+        expectPage("#leases-table");
         driver.press(KeyCode.DOWN);
-        awaitPage("#accounts-users");
+        expectPage("#accounts-users");
         driver.click("#page-access");
-        awaitPage("#accounts-users");
+        expectPage("#accounts-users");
         driver.press(KeyCode.SHORTCUT, KeyCode.DIGIT1);
-        driver.await("the tree has the focus", () -> driver.hasFocus("#key-tree"));
+        driver.expect("the tree has the focus", () -> driver.hasFocus("#key-tree"));
     }
 
-    private void commandsOnKeysNeverActUnseen() {
+    @Test
+    void commandsOnKeysNeverActUnseen() {
         driver.reveal("/k10");
-        driver.await("the value", () -> driver.value().equals("old"));
+        driver.expect("the value", () -> driver.value().equals("old"));
         driver.click("#edit");
         driver.robot().interact(() -> driver.workspace().editor().type(Bytes.of("new")));
         driver.click("#page-leases");
         run(AppCommand.SAVE);
-        driver.await(
+        driver.expect(
                 "saved in sight", () -> driver.isUsable("#edit") && get("/k10").equals("new"));
 
         driver.click("#page-access");
         run(ChangesTool.UNDO);
-        driver.await("the Keys page", () -> driver.isUsable("#key-tree"));
+        driver.expect("the Keys page", () -> driver.isUsable("#key-tree"));
         assertThat(get("/k10")).isEqualTo("new");
         run(ChangesTool.UNDO);
-        driver.await("undone", () -> get("/k10").equals("old"));
+        driver.expect("undone", () -> get("/k10").equals("old"));
     }
 
-    private void thePageSurvivesASwitchOfTheKeyspace() {
+    @Test
+    void thePageSurvivesASwitchOfTheKeyspace() {
         driver.click("#page-access");
         driver.switchTo(ApiVersion.V2);
-        awaitPage("#accounts-users");
+        expectPage("#accounts-users");
         driver.click("#page-cluster");
         driver.switchTo(ApiVersion.V3);
-        awaitPage("#section-overview");
+        expectPage("#section-overview");
     }
 
     /** As after enabling authentication. */
-    private void detailsKeepTheirWidthWhenTheConnectionIsReplaced() {
+    @Test
+    void detailsKeepTheirWidthWhenTheConnectionIsReplaced() {
         driver.open("keys");
         double before = FxExtension.onFx(() -> bounds(".details").getWidth());
         driver.open("access");
@@ -120,8 +104,8 @@ class RailIT extends V3Window {
         assertThat(FxExtension.onFx(() -> bounds(".details").getWidth())).isCloseTo(before, within(3.0));
     }
 
-    private void awaitPage(String control) {
-        driver.await(control, () -> driver.count(control) == 1 && driver.count(".member-chip.leader") == 1);
+    private void expectPage(String control) {
+        driver.expect(control, () -> driver.count(control) == 1 && driver.count(".member-chip.leader") == 1);
         assertThat(FxExtension.onFx(() -> driver.robot().lookup("#key-tree").tryQuery()))
                 .isEmpty();
         assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();

@@ -1,0 +1,201 @@
+package io.e3fx.app;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.e3fx.app.accounts.AccountsTool;
+import io.e3fx.app.fx.FxExtension;
+import io.e3fx.app.page.AppCommand;
+import io.e3fx.app.session.ClusterAccess;
+import io.e3fx.launcher.client.Accounts;
+import io.e3fx.launcher.client.ApiVersion;
+import io.e3fx.launcher.client.Credentials;
+import io.e3fx.node.v3.V3Permission;
+import java.util.List;
+import java.util.Optional;
+import javafx.scene.Node;
+import javafx.scene.control.CheckBox;
+import javafx.scene.input.KeyCode;
+import org.junit.jupiter.api.Test;
+
+/** Signing in, permissions, and managing users and roles. */
+class AuthWindowTest extends KitWindow {
+
+    @Test
+    void userSeesOnlyTheGrantedPrefix() {
+        Credentials team = enableAuthWithUserTeam();
+        showDialog();
+        driver.enter("#connect-user", "team");
+        driver.enter("#connect-password", team.password());
+        driver.press(KeyCode.ENTER);
+        driver.expect("live", () -> driver.shows("Live"));
+        driver.reveal("/team/greeting");
+        driver.expect("the value", () -> driver.value().equals("hello"));
+        assertThat(driver.isInTree("/other")).isFalse();
+        edit("bye");
+        driver.expect("saved", () -> driver.value().equals("bye") && driver.isUsable("#edit"));
+    }
+
+    @Test
+    void promptsForARejectedV3Password() {
+        Credentials team = enableAuthWithUserTeam();
+        ClusterAccess access = access(ApiVersion.V3).as(new Credentials("team", "outdated"), Accounts.UNKNOWN);
+        signInWhenPrompted(access, team.password(), "Not signed in");
+        driver.expect("its keys", () -> driver.isInTree("/team"));
+    }
+
+    @Test
+    void promptsForARejectedV2Password() {
+
+        cluster.http("PUT", "/v2/auth/users/root", "{\"user\":\"root\",\"password\":\"s3cret\"}");
+        cluster.http("PUT", "/v2/auth/enable", "");
+        signInWhenPrompted(
+                access(ApiVersion.V2).as(new Credentials("root", "wrong"), Accounts.UNKNOWN),
+                "s3cret",
+                "Permission denied. Live updates are paused.");
+    }
+
+    /** Dismisses the prompt, which must not open again automatically, and signs in from the banner. */
+    private void signInWhenPrompted(ClusterAccess access, String password, String banner) {
+        driver.robot().interact(() -> wiring.window().openRemote(access));
+        driver.expect("the banner", () -> driver.showsPartly(banner));
+        assertThat(driver.showsPartly("Connection lost")).isFalse();
+
+        driver.expect("the prompt", () -> driver.hasFocus("#accounts-password"));
+        driver.press(KeyCode.ESCAPE);
+        driver.expect("it is closed", () -> driver.count("#accounts-password") == 0);
+        driver.click("Sign in…");
+        driver.expect("the dialog", () -> driver.hasFocus("#accounts-password"));
+        assertThat(driver.count("#accounts-password")).isEqualTo(1);
+        driver.type(password);
+        driver.click("#dialog-action");
+
+        driver.expect("live", () -> driver.shows("Live"));
+    }
+
+    @Test
+    void disablesChangesWithoutWritePermission() {
+        Credentials team = enableAuthWithUserTeam();
+        cluster.grant("team", V3Permission.Type.READ, "/other/");
+        open(access(ApiVersion.V3).as(team, Accounts.UNKNOWN));
+
+        driver.reveal("/other/secret");
+        driver.expect("the value", () -> driver.value().equals("hidden"));
+        driver.expect("the reason", () -> driver.showsPartly("No write permission for /other/secret"));
+        assertThat(List.of("#edit", "#delete", "#ttl-set")).noneMatch(driver::isUsable);
+        for (AppCommand command : List.of(AppCommand.NEW_KEY, AppCommand.RENAME, AppCommand.DELETE, AppCommand.TTL)) {
+            driver.robot().interact(() -> driver.workspace().run(command));
+            assertThat(driver.count("#dialog-action")).isZero();
+        }
+        assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
+        driver.reveal("/team/greeting");
+        driver.expect("its own key", () -> driver.isUsable("#edit") && driver.isUsable("#ttl-set"));
+
+        driver.reveal("/other/secret");
+        cluster.grant("team", V3Permission.Type.READWRITE, "/other/");
+        driver.robot().interact(() -> driver.workspace().run(AppCommand.REFRESH));
+        edit("mine");
+        driver.expect("saved", () -> driver.value().equals("mine") && driver.isUsable("#edit"));
+    }
+
+    private Credentials enableAuthWithUserTeam() {
+        put("/team/greeting", "hello");
+        put("/other/secret", "hidden");
+        Credentials team = cluster.addUser("team", "/team/");
+        cluster.enableAuth();
+        return team;
+    }
+
+    @Test
+    void createsARestrictedV3User() {
+
+        put("/team/greeting", "hello");
+        put("/other/secret", "hidden");
+        createRestrictedUser(ApiVersion.V3);
+    }
+
+    @Test
+    void createsARestrictedV2User() {
+
+        cluster.putV2("/team/greeting", "hello");
+        cluster.putV2("/other/secret", "hidden");
+        createRestrictedUser(ApiVersion.V2);
+    }
+
+    /** Expects {@code /team/greeting}, and {@code /other}, which the user must not see. */
+    private void createRestrictedUser(ApiVersion api) {
+        openPage(api);
+        driver.robot().interact(() -> driver.workspace().run(AccountsTool.OPEN));
+        driver.click("#accounts-ADD_ROLE");
+        driver.expect("the dialog", () -> driver.hasFocus("#accounts-name"));
+        driver.type("team");
+        driver.enter("#accounts-first", "/team/");
+        driver.click("#dialog-action");
+        driver.expect("the role", () -> driver.showsPartly("/team/"));
+        driver.click("#accounts-ADD_USER");
+        driver.expect("the dialog", () -> driver.hasFocus("#accounts-name"));
+        driver.type("ann");
+        driver.enter("#accounts-password", "s3cret");
+        driver.enter("#accounts-again", "s3cre");
+        driver.robot()
+                .clickOn((Node node) ->
+                        node instanceof CheckBox role && role.getText().equals("team"));
+        driver.click("#dialog-action");
+        driver.expect("the error", () -> driver.showsPartly("passwords do not match"));
+        driver.enter("#accounts-again", "s3cret");
+        driver.click("#dialog-action");
+        driver.expect("the user", () -> driver.shows("ann"));
+
+        driver.click("#accounts-ENABLE");
+        driver.expect("the dialog", () -> driver.hasFocus("#accounts-password"));
+        driver.type("r00t");
+        driver.enter("#accounts-again", "r00t");
+        driver.click("#dialog-action");
+        driver.expect("signed in again", () -> driver.showsPartly("You are signed in as root"));
+        driver.expect("live again", () -> driver.shows("Live"));
+        driver.expect("all keys", () -> driver.isInTree("/other"));
+
+        driver.robot().clickOn("ann");
+        driver.click("#accounts-SIGN_IN");
+        driver.expect("the dialog", () -> driver.hasFocus("#accounts-password"));
+        driver.type("s3cre");
+        driver.click("#dialog-action");
+        driver.expect("no tab is opened", () -> driver.showsPartly("Check the user name, the password"));
+        driver.enter("#accounts-password", "s3cret");
+        driver.click("#dialog-action");
+        driver.expect(
+                "her tab",
+                () -> driver.workspace()
+                        .cluster()
+                        .session()
+                        .accounts()
+                        .orElseThrow()
+                        .user()
+                        .equals(Optional.of("ann")));
+        driver.expect("live", () -> driver.shows("Live"));
+        driver.reveal("/team/greeting");
+        driver.expect("the value", () -> driver.value().equals("hello"));
+        assertThat(driver.isInTree("/other")).isFalse();
+        edit("bye");
+        driver.expect("saved", () -> driver.value().equals("bye") && driver.isUsable("#edit"));
+        driver.robot().interact(() -> driver.workspace().run(AccountsTool.OPEN));
+        driver.expect("the reason", () -> driver.showsPartly("requires the root role"));
+        assertThat(driver.isUsable("#accounts-ADD_USER")).isFalse();
+        assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
+    }
+
+    private void showDialog() {
+        driver.click("#address");
+        driver.type(cluster.url());
+        driver.click("#connect-options");
+        driver.expect("the dialog", () -> driver.hasFocus("#connect-user"));
+    }
+
+    /** Uses the command, because a banner may still move the button. */
+    private void edit(String text) {
+        driver.expect("it can be edited", () -> driver.isUsable("#edit"));
+        driver.robot().interact(() -> driver.workspace().run(AppCommand.EDIT));
+        driver.press(KeyCode.SHORTCUT, KeyCode.A);
+        driver.type(text);
+        driver.click("#save");
+    }
+}

@@ -1,0 +1,192 @@
+package io.e3fx.app;
+
+import io.e3fx.app.local.ClusterControl;
+import io.e3fx.app.members.InjectedFault;
+import io.e3fx.launcher.client.Endpoint;
+import io.e3fx.launcher.cluster.ClusterEvent;
+import io.e3fx.launcher.cluster.ClusterSpec;
+import io.e3fx.launcher.cluster.LogTail;
+import io.e3fx.launcher.cluster.MemberLayout;
+import io.e3fx.launcher.cluster.MemberLayout.Origin;
+import io.e3fx.launcher.cluster.NodeStatus;
+import io.e3fx.launcher.cluster.Order;
+import io.e3fx.launcher.experiment.Outcome;
+import io.e3fx.testkit.TestCluster;
+import io.e3fx.testkit.TestMember;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+
+/** A {@link TestCluster} as the app's local cluster, stopped at first. Partitions last until they are healed. Thread-safe. */
+final class KitClusterControl implements ClusterControl {
+
+    private static final long NO_PID = 0;
+
+    private final Path folder;
+    private final TestCluster cluster;
+    private final InstantSource clock;
+    private final Map<String, NodeStatus> statuses = new ConcurrentHashMap<>();
+    private final Map<String, InjectedFault> faults = new ConcurrentHashMap<>();
+    private volatile Consumer<ClusterEvent> events = _ -> {};
+    private volatile CompletableFuture<Void> down = new CompletableFuture<>();
+
+    KitClusterControl(Path folder, TestCluster cluster, InstantSource clock) {
+        this.folder = folder;
+        this.cluster = cluster;
+        this.clock = clock;
+        stopAll();
+    }
+
+    @Override
+    public Path folder() {
+        return folder;
+    }
+
+    @Override
+    public Outcome start(ClusterSpec spec, Consumer<List<MemberLayout>> prepared, Consumer<ClusterEvent> listener) {
+        events = listener;
+        down = new CompletableFuture<>();
+        cluster.members().forEach(member -> start(member.name()));
+        return new Outcome.Ready(cluster.endpoints(), Origin.STARTED);
+    }
+
+    @Override
+    public Optional<String> start(String member) {
+        cluster.member(member).start();
+        statuses.put(member, new NodeStatus.Running(NO_PID));
+        events.accept(new ClusterEvent.Ready(member, cluster.member(member).endpoint()));
+        return Optional.empty();
+    }
+
+    @Override
+    public Optional<Outcome.Ready> adopt(Consumer<ClusterEvent> listener) {
+        return Optional.empty();
+    }
+
+    @Override
+    public Optional<String> stay(Staying staying) {
+        throw new UnsupportedOperationException("needs processes");
+    }
+
+    @Override
+    public void stop(String member) {
+        kill(member);
+    }
+
+    @Override
+    public void kill(String member) {
+        cluster.member(member).kill();
+        faults.remove(member);
+        statuses.put(member, new NodeStatus.Stopped());
+        events.accept(new ClusterEvent.Stopped(member));
+    }
+
+    @Override
+    public Optional<String> lead(String member) {
+        cluster.changeLeader(cluster.member(member));
+        return Optional.empty();
+    }
+
+    @Override
+    public Optional<LogTail> log(String member) {
+        return Optional.empty();
+    }
+
+    @Override
+    public Optional<String> carryOut(Order order) {
+        switch (order) {
+            case Order.Isolate(String member, Duration lasting) -> {
+                cluster.member(member).isolate();
+                faults.put(
+                        member,
+                        new InjectedFault(
+                                member,
+                                InjectedFault.Kind.PARTITION,
+                                List.of(),
+                                false,
+                                Duration.ZERO,
+                                clock.instant().plus(lasting)));
+                events.accept(new ClusterEvent.Isolated(member, lasting));
+            }
+            case Order.Heal(Optional<String> member) ->
+                member.map(Set::of).orElseGet(faults::keySet).forEach(this::heal);
+            case Order.Pause(String member) -> {
+                cluster.member(member).freeze();
+                statuses.put(member, new NodeStatus.Paused(NO_PID));
+                events.accept(new ClusterEvent.Paused(member));
+            }
+            case Order.Resume(String member) -> {
+                cluster.member(member).heal();
+                statuses.put(member, new NodeStatus.Running(NO_PID));
+                events.accept(new ClusterEvent.Resumed(member));
+            }
+            default -> throw new UnsupportedOperationException(order.toString());
+        }
+        return Optional.empty();
+    }
+
+    private void heal(String member) {
+        cluster.member(member).heal();
+        faults.remove(member);
+        events.accept(new ClusterEvent.Healed(member));
+    }
+
+    @Override
+    public void stopAll() {
+        cluster.members().forEach(member -> kill(member.name()));
+        statuses.clear();
+        down.complete(null);
+    }
+
+    @Override
+    public void close() {
+        stopAll();
+    }
+
+    @Override
+    public void awaitDown() {
+        down.join();
+    }
+
+    @Override
+    public boolean standsStill() {
+        return cluster.members().stream().noneMatch(TestMember::isRunning);
+    }
+
+    @Override
+    public List<Endpoint> endpoints() {
+        return down.isDone() ? List.of() : cluster.endpoints();
+    }
+
+    @Override
+    public List<Endpoint> addresses() {
+        return cluster.endpoints();
+    }
+
+    @Override
+    public Optional<String> failure(String member) {
+        return Optional.empty();
+    }
+
+    @Override
+    public Optional<String> trouble() {
+        return Optional.empty();
+    }
+
+    @Override
+    public Optional<NodeStatus> status(String member) {
+        return Optional.ofNullable(statuses.get(member));
+    }
+
+    @Override
+    public List<InjectedFault> faults() {
+        return List.copyOf(faults.values());
+    }
+}

@@ -1,0 +1,239 @@
+package io.e3fx.app;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.e3fx.app.changes.Task;
+import io.e3fx.app.fx.FxExtension;
+import io.e3fx.app.health.CompareTool;
+import io.e3fx.app.local.ClusterControl;
+import io.e3fx.app.local.ClusterTexts;
+import io.e3fx.app.page.AppCommand;
+import io.e3fx.app.session.ClusterAccess;
+import io.e3fx.app.session.ClusterView;
+import io.e3fx.app.session.MemberView;
+import io.e3fx.app.session.Session;
+import io.e3fx.app.session.WatchUpdate;
+import io.e3fx.app.session.WriteResult;
+import io.e3fx.launcher.client.ApiVersion;
+import io.e3fx.launcher.client.Bytes;
+import io.e3fx.launcher.client.Endpoint;
+import io.e3fx.launcher.client.Key;
+import io.e3fx.launcher.client.Ttl;
+import io.e3fx.launcher.client.v2.V2Client;
+import io.e3fx.launcher.cluster.Order;
+import io.e3fx.testkit.TestCluster;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.atomic.AtomicInteger;
+import javafx.scene.control.TabPane;
+import javafx.scene.input.KeyCode;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** The app when members of its local cluster fail, or another cluster takes their address. */
+class LocalFaultsTest extends KitWindow {
+
+    private static final int MANY_KEYS = 2_000;
+
+    private KitClusterControl control;
+
+    @Override
+    ClusterControl localCluster(Path folder, ClusterTexts texts) {
+        cluster = kit.cluster(3);
+        control = new KitClusterControl(folder, cluster, kit.clock());
+        return control;
+    }
+
+    @BeforeEach
+    void startClusterByKeyboard() {
+        driver.tabTo("#start-local");
+        driver.press(KeyCode.SPACE);
+        driver.requireLive(ApiVersion.V3);
+        driver.switchTo(ApiVersion.V2);
+        driver.expect(
+                "three members, one leader",
+                () -> driver.count(".member-chip") == 3 && driver.count(".member-chip.leader") == 1);
+    }
+
+    @Test
+    void neverWritesToAnotherClusterAtTheSameAddress() {
+        cluster.putV2("/k", "ours");
+        edit("mine");
+        driver.open("overview");
+        driver.click("#stop-all");
+        driver.open("keys");
+        driver.advance(Duration.ofSeconds(2));
+        driver.expect("stopped", () -> driver.showsPartly("local cluster is stopped"));
+        TestCluster other = kit.cluster();
+        other.member("m1").listenAt(cluster.member("m1").endpoint());
+        for (int i = 0; i < 20; i++) {
+            other.putV2("/k", "theirs");
+        }
+        driver.advance(Duration.ofSeconds(5));
+        driver.expect("the banner", () -> driver.showsPartly("A different cluster is responding"));
+        driver.click("#save");
+        driver.expect("rejected", () -> driver.shows("Not saved"));
+        assertThat(driver.shows("Live")).isFalse();
+        assertThat(other.http("GET", "/v2/keys/k", "")).contains("\"value\":\"theirs\"");
+
+        // The launcher moves a member whose port is taken.
+        cluster.member("m1").listenAt(kit.freeEndpoint());
+        driver.robot().clickOn("Start cluster");
+        driver.expect("ours, elsewhere", () -> driver.shows("Live"));
+        assertThat(tabs()).containsOnlyOnce("Local cluster");
+        driver.reveal("/k");
+        driver.expect("the draft is back", () -> driver.isUsable("#save"));
+        driver.click("#save");
+        assertThat(cluster.http("GET", "/v2/keys/k", "")).contains("\"value\":\"mine\"");
+        assertThat(other.http("GET", "/v2/keys/k", "")).contains("\"value\":\"theirs\"");
+    }
+
+    @Test
+    void readsFromAConnectedMemberOrReportsNoQuorum() {
+        String first = readFrom();
+        BlockingQueue<WatchUpdate> updates = new LinkedBlockingQueue<>();
+        Session byName = byName(driver.workspace().cluster().endpoint(), updates);
+        control.carryOut(new Order.Isolate(first, Duration.ofMinutes(5)));
+        driver.advance(Duration.ofSeconds(2));
+        driver.expect("it is shown as isolated", () -> driver.shows("Isolated"));
+        driver.advance(Duration.ofSeconds(5));
+        driver.expect("another one is read from", () -> !readFrom().equals(first) && driver.shows("Live"));
+        cluster.putV2("/k", "new");
+        driver.expect("what is new is shown", () -> driver.shows("/k"));
+        driver.expect(
+                "a session at an unadvertised address gets it too",
+                () -> updates.stream().anyMatch(update -> update instanceof WatchUpdate.Changed));
+        byName.close();
+        driver.reveal("/k");
+        driver.expect("it is selected", () -> driver.value().equals("new"));
+        driver.robot().interact(() -> driver.workspace().run(CompareTool.OPEN));
+        driver.expect(
+                "only its copy is stale",
+                () -> driver.count(".replica-stale #verdict-" + first) == 1 && driver.count(".replica-newest") == 2);
+        driver.open("keys");
+
+        String second = readFrom();
+        control.carryOut(new Order.Pause(second));
+        driver.advance(Duration.ofSeconds(3));
+        driver.expect("it is shown as paused", () -> driver.shows("Paused"));
+        driver.advance(Duration.ofSeconds(30));
+        driver.expect("there is no quorum", () -> driver.showsPartly("No quorum"));
+        assertThat(driver.shows("Live")).isFalse();
+        edit("mine");
+        driver.click("#save");
+        driver.advance(Duration.ofSeconds(55));
+        driver.expect("the save fails", () -> driver.shows("Not saved"));
+
+        driver.open("overview");
+        driver.expect(
+                "it is still isolated",
+                () -> driver.shows("Isolated") && driver.count(".member-link.partitioned") == 2);
+        driver.click("#heal-" + first);
+        driver.open("keys");
+        driver.advance(Duration.ofSeconds(30));
+        driver.expect("live again", () -> driver.shows("Live"));
+        driver.click("#save");
+        driver.expect("saved", () -> !driver.isUsable("#save"));
+        control.carryOut(new Order.Resume(second));
+        driver.advance(Duration.ofSeconds(5));
+        driver.expect("all are there", () -> driver.count(".member-chip.follower") == 2);
+    }
+
+    @Test
+    void bulkCopySurvivesTheLossOfTheLeader() throws Exception {
+        try (V2Client other = new V2Client(cluster.endpoints(), kit.options())) {
+            for (int i = 0; i < MANY_KEYS; i++) {
+                cluster.putV2("/many/k" + i, "v" + i);
+            }
+            driver.reveal("/many");
+            driver.robot().interact(() -> driver.workspace().run(AppCommand.DUPLICATE));
+            driver.click("#dialog-action");
+            driver.expect("the plan", () -> driver.isUsable("#plan-items"));
+            AtomicInteger writes = new AtomicInteger();
+            cluster.traffic()
+                    .dropNextResponse(
+                            request -> request.isWrite() && writes.incrementAndGet() == MANY_KEYS / 10,
+                            () -> control.kill(cluster.leader().orElseThrow().name()));
+            driver.click("#dialog-action");
+            driver.advance(Duration.ofSeconds(5));
+            driver.expect("the leader is down", () -> driver.count(".member-chip.down") == 1);
+            driver.expect("it has ended", () -> task().state() instanceof Task.State.Finished);
+            assertThat(((Task.State.Finished) task().state()).report().isAllDone())
+                    .as("all done: %s", task().state())
+                    .isTrue();
+            assertThat(other.get("/many-copy").value().nodes()).hasSize(MANY_KEYS);
+        }
+    }
+
+    @Test
+    void sessionWithOneEndpointFailsOverToDiscoveredMembers() throws Exception {
+        BlockingQueue<WatchUpdate> updates = new LinkedBlockingQueue<>();
+        BlockingQueue<ClusterView> seen = new LinkedBlockingQueue<>();
+        try (Session session = new Session(
+                ClusterAccess.of(List.of(cluster.member("m2").endpoint())).in(kit.environment()),
+                updates::add,
+                seen::add,
+                _ -> {})) {
+            session.start();
+            driver.expect("live", () -> updates.stream().anyMatch(WatchUpdate.Live.class::isInstance));
+            driver.expect("it has polled all members", () -> seen.stream().anyMatch(view -> view.upCount() == 3));
+            driver.open("overview");
+            driver.click("#kill-m2");
+            driver.advance(Duration.ofSeconds(2));
+            driver.expect("m2 is down", () -> driver.count(".member-chip.down") == 1);
+            assertThat(session.keys().create(Key.of("/config/after"), Bytes.of("1"), Ttl.NONE))
+                    .isInstanceOf(WriteResult.Done.class);
+            driver.expect(
+                    "its watch continues elsewhere",
+                    () -> updates.stream()
+                            .anyMatch(update -> update instanceof WatchUpdate.Changed changed
+                                    && changed.event().node().key().equals(Key.of("/config/after"))));
+        }
+    }
+
+    /** A connection to one member at an address that it does not advertise. */
+    private Session byName(Endpoint member, BlockingQueue<WatchUpdate> updates) {
+        Endpoint named = Endpoint.parse("http://localhost:" + member.uri().getPort());
+        Session session =
+                new Session(ClusterAccess.of(List.of(named)).in(kit.environment()), updates::add, _ -> {}, _ -> {});
+        session.start();
+        driver.expect("live", () -> updates.stream().anyMatch(WatchUpdate.Live.class::isInstance));
+        return session;
+    }
+
+    private void edit(String draft) {
+        driver.reveal("/k");
+        driver.click("#edit");
+        driver.press(KeyCode.SHORTCUT, KeyCode.A);
+        driver.type(draft);
+    }
+
+    private Task task() {
+        return driver.workspace().cluster().tasks().tasks().getFirst();
+    }
+
+    private String readFrom() {
+        URI url = FxExtension.onFx(() -> driver.workspace().cluster().endpoint().uri());
+        return members().stream()
+                .filter(member -> member.clientUrl().equals(Optional.of(url)))
+                .findFirst()
+                .orElseThrow()
+                .name();
+    }
+
+    private List<MemberView> members() {
+        return FxExtension.onFx(
+                () -> driver.workspace().members().clusterProperty().get().members());
+    }
+
+    private List<String> tabs() {
+        return FxExtension.onFx(() -> driver.robot().lookup(".clusters").<TabPane>query().getTabs().stream()
+                .map(tab -> tab.getText())
+                .toList());
+    }
+}

@@ -1,0 +1,136 @@
+package io.e3fx.app;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.e3fx.app.fx.FxExtension;
+import io.e3fx.app.page.AppCommand;
+import io.e3fx.app.shell.Settings;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import javafx.scene.input.KeyCode;
+import javafx.stage.Stage;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIf;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+import org.testfx.api.FxRobot;
+
+/** Connecting with client certificates, which the test kit does not simulate. */
+@ExtendWith(FxExtension.class)
+@Tag("long")
+class TlsWindowIT {
+
+    @TempDir
+    Path folder;
+
+    @AutoClose
+    private OneMember member;
+
+    private Wiring wiring;
+    private ProcessDriver driver;
+
+    @BeforeEach
+    void startApp(FxRobot robot) {
+        Optional<Path> home = Optional.of(folder);
+        Settings settings = Wiring.settingsFile(home).load().settings();
+        robot.interact(() -> {
+            Stage stage = new Stage();
+            stage.setX(0);
+            stage.setY(0);
+            wiring = new Wiring(stage, home, settings);
+            wiring.window().show();
+        });
+        driver = new ProcessDriver(robot, wiring);
+    }
+
+    @AfterEach
+    void quitApp() throws InterruptedException {
+        driver.close();
+    }
+
+    @Test
+    @EnabledIf("io.e3fx.app.OneMember#isEtcdInstalled")
+    void opensAKubernetesEtcdWithClientCertificates() throws Exception {
+        Certificates certificates = Certificates.in(folder.resolve("pki"));
+        member = OneMember.ofEtcdWithoutV2(folder.resolve("m"), certificates);
+        member.awaitServing();
+        List<String> curlOptions = new ArrayList<>();
+        for (String option : List.of("cacert=ca.crt", "cert=client.crt", "key=client.key")) {
+            String[] parts = option.split("=");
+            curlOptions.addAll(
+                    List.of("--" + parts[0], certificates.file(parts[1]).toString()));
+        }
+        V3Curl curl = new V3Curl(member.url(), curlOptions);
+        curl.put("/registry/pods/default/web", "a pod");
+        curl.put("/registry/secrets/default/web", "k8s:enc:aescbc:v1:key1:data");
+        showDialog();
+        enter(certificates);
+        driver.press(KeyCode.ENTER);
+        driver.await("live", ProcessDriver.START, () -> driver.shows("Live"));
+        driver.await("the mark", () -> driver.count("#lift-guard") == 1);
+        driver.reveal("/registry/pods/default/web");
+        driver.await("the value", () -> driver.value().equals("a pod"));
+        driver.tabTo("#lift-guard");
+        driver.press(KeyCode.SPACE);
+        driver.click("#dialog-action");
+        driver.await("the guard is lifted", () -> driver.isUsable("#edit"));
+        edit("another pod");
+        driver.awaitCluster(
+                "saved", () -> curl.get("/registry/pods/default/web").equals("another pod"));
+    }
+
+    @Test
+    void reopensASavedConnectionAfterARestart() throws Exception {
+        Certificates certificates = Certificates.in(folder.resolve("pki"));
+        member = OneMember.ofOurs(folder.resolve("m"), certificates);
+        member.awaitServing();
+        showDialog();
+        enter(certificates);
+        driver.enter("#connection-name", "orders");
+        driver.press(KeyCode.ENTER);
+        driver.await("live", ProcessDriver.START, () -> driver.shows("Live"));
+        restart();
+        driver.await("it is open again", ProcessDriver.START, () -> driver.shows("Live"));
+        for (int tabs = 0; tabs < 5 && driver.hasWorkspace(); tabs++) {
+            driver.press(KeyCode.SHORTCUT, KeyCode.W);
+        }
+        assertThat(driver.hasWorkspace()).isFalse();
+        restart();
+        assertThat(driver.hasWorkspace()).isFalse();
+        driver.click("#connection-orders");
+        driver.await("live by the list", ProcessDriver.START, () -> driver.shows("Live"));
+    }
+
+    private void restart() throws InterruptedException {
+        quitApp();
+        startApp(driver.robot());
+    }
+
+    private void enter(Certificates certificates) {
+        driver.enter("#connect-ca", certificates.file("ca.crt").toString());
+        driver.enter("#connect-certificate", certificates.file("client.crt").toString());
+        driver.enter("#connect-key", certificates.file("client.key").toString());
+    }
+
+    private void showDialog() {
+        driver.click("#address");
+        driver.type(member.url());
+        driver.click("#connect-options");
+        driver.await("the dialog", () -> driver.hasFocus("#connect-user"));
+    }
+
+    /** Uses the command, because a banner may still move the button. */
+    private void edit(String text) {
+        driver.await("it can be edited", () -> driver.isUsable("#edit"));
+        driver.robot().interact(() -> driver.workspace().run(AppCommand.EDIT));
+        driver.press(KeyCode.SHORTCUT, KeyCode.A);
+        driver.type(text);
+        driver.click("#save");
+    }
+}

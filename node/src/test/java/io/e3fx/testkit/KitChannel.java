@@ -119,8 +119,13 @@ final class KitChannel implements HttpChannel, GrpcChannel {
         }
 
         private void respond(com.google.protobuf.Message response) {
+            byte[] bytes = version.response(first, response).toByteArray();
             roundtrip.head(OK, Map.of());
-            roundtrip.content(InMemoryServer.frame(version.response(first, response)));
+            roundtrip.content(ByteBuffer.allocate(1 + Integer.BYTES + bytes.length)
+                    .put((byte) 0)
+                    .putInt(bytes.length)
+                    .put(bytes)
+                    .flip());
         }
 
         private void end(CallStatus outcome) {

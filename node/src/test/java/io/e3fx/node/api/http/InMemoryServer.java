@@ -2,7 +2,6 @@ package io.e3fx.node.api.http;
 
 import com.google.protobuf.Message;
 import io.e3fx.node.stats.Metrics;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -69,16 +68,6 @@ public final class InMemoryServer implements AutoCloseable {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-    }
-
-    /** Encodes a gRPC response as the server does. Protobuf's own encoder takes quadratic time on a {@link LazyMessage}. */
-    public static ByteBuffer frame(Message response) {
-        var frame = new ByteArrayOutputStream();
-        var reader = new LazyBytes.Reader(GrpcWriter.lazyFrames(List.of(response)), LazyBytes.MAX_STEP_BYTES);
-        for (ByteBuffer piece = reader.next(); piece.hasRemaining(); piece = reader.next()) {
-            frame.write(piece.array(), 0, piece.remaining());
-        }
-        return ByteBuffer.wrap(frame.toByteArray());
     }
 
     public InMemoryCall<?, ?> call(

@@ -9,8 +9,10 @@ import io.e3fx.launcher.client.Accounts;
 import io.e3fx.launcher.client.ApiVersion;
 import io.e3fx.launcher.client.Credentials;
 import io.e3fx.launcher.client.Lease;
+import io.e3fx.testkit.Hold;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -188,7 +190,18 @@ class HistoryWindowTest extends KitWindow {
         driver.press(KeyCode.SHORTCUT, KeyCode.A);
         driver.expect("all keys", () -> driver.shows("Restore " + keys + " keys"));
         driver.click("#deleted-keys");
+        // In stages, because on a busy machine the kit would take one long stretch of work for a hang.
+        long deleted = cluster.revision();
+        List<Hold> stages = IntStream.rangeClosed(1, 7)
+                .mapToObj(stage -> cluster.traffic()
+                        .holdNextRequest(request -> request.isWrite() && cluster.revision() >= deleted + 50L * stage))
+                .toList();
         driver.click("#deleted-restore-all");
+        for (Hold stage : stages) {
+            assertThat(count("/many/")).isLessThan(count);
+            stage.release();
+            driver.settle();
+        }
         driver.expect("the report", () -> driver.showsToast("Created " + keys + " keys."));
         assertThat(count("/many/")).isEqualTo(count);
         assertThat(get("/many/" + (count - 1))).isEqualTo(value + (count - 1));

@@ -10,8 +10,6 @@ import io.e3fx.app.page.AppCommand;
 import io.e3fx.launcher.client.ApiVersion;
 import io.e3fx.launcher.client.Bytes;
 import io.e3fx.testkit.MemberFlags;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
@@ -35,7 +33,7 @@ class OneTabWindowTest extends KitWindow {
         driver.requireLive(ApiVersion.V3);
         driver.expect("both are empty", () -> showsCounts(0, 0) && driver.shows("No keys yet"));
 
-        putV2("/foo", "of v2");
+        cluster.putV2("/foo", "of v2");
         driver.advance(KEY_COUNT_POLL);
         driver.expect("the v2 key", () -> showsCounts(0, 1) && driver.shows("1 key in v2"));
         assertThat(FxExtension.onFx(() -> driver.shows("No keys yet"))).isFalse();
@@ -57,7 +55,7 @@ class OneTabWindowTest extends KitWindow {
     @Test
     void eachKeyspaceKeepsItsOpenKeyDraftAndUndo() {
         put("/k", "3");
-        putV2("/k", "2");
+        cluster.putV2("/k", "2");
         connectByAddress();
         driver.requireLive(ApiVersion.V3);
         edit("3", "saved in v3");
@@ -79,7 +77,7 @@ class OneTabWindowTest extends KitWindow {
 
     @Test
     void clusterWithOnlyV2KeysOpensOnV2() {
-        putV2("/old", "1");
+        cluster.putV2("/old", "1");
         connectByAddress();
         driver.requireLive(ApiVersion.V2);
         driver.expect("the counts", () -> showsCounts(0, 1));
@@ -107,7 +105,7 @@ class OneTabWindowTest extends KitWindow {
     @Test
     void mergesTwoTabsSavedByAnEarlierRelease() throws Throwable {
         put("/three", "3");
-        putV2("/two", "2");
+        cluster.putV2("/two", "2");
         openPage(ApiVersion.V2);
         String id = driver.workspace().cluster().session().clusterId().orElseThrow();
         restart(() -> Files.writeString(
@@ -126,7 +124,7 @@ class OneTabWindowTest extends KitWindow {
                 () -> wiring.window().clusters().size() == 2
                         && wiring.window().clusters().getLast().editor().stateProperty().get().shown().stream()
                                 .anyMatch(node -> !node.isDirectory()));
-        putV2("/two", "changed");
+        cluster.putV2("/two", "changed");
         driver.advance(Duration.ofSeconds(1));
         driver.click("#notice");
         driver.requireLive(ApiVersion.V2);
@@ -216,10 +214,6 @@ class OneTabWindowTest extends KitWindow {
 
     private void run(AppCommand command) {
         driver.robot().interact(() -> driver.workspace().run(command));
-    }
-
-    private void putV2(String key, String value) {
-        cluster.http("PUT", "/v2/keys" + key, "value=" + URLEncoder.encode(value, StandardCharsets.UTF_8));
     }
 
     private boolean showsCounts(int v3, int v2) {

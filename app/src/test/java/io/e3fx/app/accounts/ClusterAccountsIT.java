@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.e3fx.app.OneMember;
+import io.e3fx.app.SharedMembers;
+import io.e3fx.app.SharedMembers.Kind;
 import io.e3fx.app.session.ClusterAccess;
 import io.e3fx.app.session.ClusterAccounts;
 import io.e3fx.app.session.LoggedRequest;
@@ -28,7 +30,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -54,28 +58,40 @@ class ClusterAccountsIT {
             new AccountChange.GrantRole("ann", "editors"),
             new AccountChange.GrantRole("ann", "editors"));
 
-    @TempDir
-    Path folder;
+    private static SharedMembers members;
 
     private final List<LoggedRequest> sent = new CopyOnWriteArrayList<>();
     private final List<Session> sessions = new ArrayList<>();
-    private Optional<OneMember> member = Optional.empty();
+    private List<Endpoint> endpoints;
+
+    @BeforeAll
+    static void prepareMembers(@TempDir Path folder) {
+        members = new SharedMembers(folder);
+    }
+
+    @AfterAll
+    static void stopMembers() {
+        members.close();
+    }
 
     @AfterEach
     void end() {
         sessions.forEach(Session::close);
-        member.ifPresent(OneMember::close);
     }
 
-    private ClusterAccounts start(String kind, ApiVersion api) throws Exception {
-        assumeTrue(kind.equals("OURS") || OneMember.isEtcdInstalled(), "etcd is not installed");
-        member = Optional.of(kind.equals("OURS") ? OneMember.ofOurs(folder) : OneMember.ofEtcd(folder));
-        var _ = member.get().awaitServing();
-        return accounts(access(api));
+    private ClusterAccounts start(Kind kind, ApiVersion api) throws Exception {
+        endpoints = members.endpoints(kind);
+        ClusterAccounts accounts = accounts(access(api));
+        if (read(accounts).role("editors").isPresent()) {
+            assertThat(accounts.apply(List.of(new AccountChange.RemoveRole("editors"))))
+                    .isEmpty();
+        }
+        sent.clear();
+        return accounts;
     }
 
     private ClusterAccess access(ApiVersion api) {
-        return ClusterAccess.of(Endpoint.parseList(member.orElseThrow().url())).with(api);
+        return ClusterAccess.of(endpoints).with(api);
     }
 
     private ClusterAccounts accounts(ClusterAccess access) {
@@ -90,7 +106,7 @@ class ClusterAccountsIT {
 
     @ParameterizedTest
     @CsvSource({"OURS,V2", "OURS,V3", "ETCD,V2", "ETCD,V3"})
-    void eachUserSeesOfAllAndMayDoWhatItsRolesSay(String kind, ApiVersion api) throws Exception {
+    void rolesDetermineWhichAccountsAUserSees(Kind kind, ApiVersion api) throws Exception {
         ClusterAccounts nobody = start(kind, api);
         assertThat(read(nobody).isOn()).isFalse();
         assertThat(nobody.apply(MADE)).isEmpty();
@@ -132,7 +148,7 @@ class ClusterAccountsIT {
 
     @ParameterizedTest
     @CsvSource({"OURS,V3", "ETCD,V3"})
-    void rangesAreTheSameWhenTheyComeBack(String kind, ApiVersion api) throws Exception {
+    void permissionRangesRoundTrip(Kind kind, ApiVersion api) throws Exception {
         ClusterAccounts accounts = start(kind, api);
         List<Permission> permissions = List.of(
                 new Permission(new Keys.Prefix(Bytes.of("")), Permission.Access.READ),
@@ -162,7 +178,7 @@ class ClusterAccountsIT {
         "ETCD,V2,ETCDCTL",
         "ETCD,V3,ETCDCTL"
     })
-    void whatWasDoneIsDoneByTheCopiedLines(String kind, ApiVersion api, Program program) throws Exception {
+    void copiedCommandsRepeatTheChanges(Kind kind, ApiVersion api, Program program) throws Exception {
         assumeTrue(OneMember.isEtcdInstalled(), "etcdctl is not installed");
         ClusterAccounts accounts = start(kind, api);
         assertThat(accounts.apply(List.of(

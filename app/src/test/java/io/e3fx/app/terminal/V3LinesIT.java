@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.e3fx.app.OneMember;
+import io.e3fx.app.SharedMembers;
+import io.e3fx.app.SharedMembers.Kind;
 import io.e3fx.app.session.ClusterAccess;
 import io.e3fx.app.session.LoggedRequest;
 import io.e3fx.app.session.RunResult;
@@ -11,10 +13,12 @@ import io.e3fx.app.session.Session;
 import io.e3fx.app.session.WriteResult;
 import io.e3fx.app.terminal.RequestText.Program;
 import io.e3fx.launcher.cli.eject.Quoting;
+import io.e3fx.launcher.client.AccountChange;
 import io.e3fx.launcher.client.ApiVersion;
 import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.ClientOptions;
 import io.e3fx.launcher.client.Condition;
+import io.e3fx.launcher.client.Credentials;
 import io.e3fx.launcher.client.Endpoint;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
@@ -31,7 +35,9 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -43,44 +49,51 @@ import org.junit.jupiter.params.provider.EnumSource;
 class V3LinesIT {
 
     private static final ApiRequests V3 = new ApiRequests(ApiVersion.V3);
-    /** Whose member it is. */
-    enum Kind {
-        OURS,
-        ETCD;
-
-        OneMember start(Path folder) throws IOException {
-            return this == OURS ? OneMember.ofOurs(folder) : OneMember.ofEtcd(folder);
-        }
-    }
-
     private static final String PASSWORD = "it's \"a\\b\" & c/d";
 
-    @TempDir
-    Path folder;
+    private static SharedMembers members;
 
-    private OneMember member;
+    private boolean hasAuth;
     private V3Client client;
     private RequestText text;
 
+    @BeforeAll
+    static void prepareMembers(@TempDir Path folder) {
+        members = new SharedMembers(folder);
+    }
+
+    @AfterAll
+    static void stopMembers() {
+        members.close();
+    }
+
     @AfterEach
-    void end() {
-        if (member != null) {
-            client.close();
-            member.close();
+    void reset() throws Exception {
+        if (client == null) {
+            return;
         }
+        client.close();
+        if (hasAuth) {
+            try (V3Client root = new V3Client(
+                    client.endpoints(), ClientOptions.defaults().withCredentials(new Credentials("root", PASSWORD)))) {
+                root.accounts().apply(new AccountChange.Disable());
+            }
+            ask("auth/user/delete", "{\"name\":\"root\"}");
+            ask("auth/role/delete", "{\"role\":\"root\"}");
+        }
+        ask("kv/deleterange", "{\"key\":\"AA==\",\"range_end\":\"AA==\"}");
     }
 
     private void start(Kind kind) throws Exception {
         assumeTrue(OneMember.isEtcdInstalled(), "etcdctl and etcd are not installed (Debian: etcd)");
-        member = kind.start(folder).awaitServing();
-        List<Endpoint> endpoints = Endpoint.parseList(member.url());
+        List<Endpoint> endpoints = members.endpoints(kind);
         client = new V3Client(endpoints, ClientOptions.defaults());
         text = new RequestText(endpoints.getFirst());
     }
 
     @ParameterizedTest
     @CsvSource({"OURS,CURL", "OURS,ETCDCTL", "ETCD,CURL", "ETCD,ETCDCTL"})
-    void eachChangeIsDoneAsItIsWritten(Kind kind, Program program) throws Exception {
+    void commandsApplyEachKindOfWrite(Kind kind, Program program) throws Exception {
         start(kind);
         for (Bytes value : List.of(
                 Bytes.of("1"),
@@ -123,7 +136,7 @@ class V3LinesIT {
 
     @ParameterizedTest
     @EnumSource
-    void whatIsReadIsAllThatIsThere(Kind kind) throws Exception {
+    void readCommandsReturnAllMatchingKeys(Kind kind) throws Exception {
         start(kind);
         client.write(new Write.Set(Key.of("/a/b"), Bytes.of("one"), Ttl.NONE));
         client.write(new Write.Set(Key.of("/ab"), Bytes.of("two"), Ttl.NONE));
@@ -137,27 +150,27 @@ class V3LinesIT {
     /** The password comes from standard input, as from a terminal. */
     @ParameterizedTest
     @CsvSource({"OURS,CURL", "OURS,ETCDCTL", "ETCD,CURL", "ETCD,ETCDCTL"})
-    void aUserIsAskedForThePassword(Kind kind, Program program) throws Exception {
+    void commandsPromptForThePassword(Kind kind, Program program) throws Exception {
         start(kind);
         String root = "{\"name\":\"root\",\"password\":\"it's \\\"a\\\\b\\\" & c/d\"}";
         ask("auth/user/add", root);
         ask("auth/role/add", "{\"name\":\"root\"}");
         ask("auth/user/grant", "{\"user\":\"root\",\"role\":\"root\"}");
         ask("auth/enable", "{}");
+        hasAuth = true;
         text = new RequestText(text.endpoint(), Optional.of("root"), Optional.empty());
         run(program, new Write.Create(Key.of("/a"), Bytes.of("1"), new Ttl.Seconds(100)));
         text = new RequestText(text.endpoint());
         assertThat(run(Program.ETCDCTL, V3.read(Key.of("/a")))).isEmpty();
         client.close();
         client = new V3Client(
-                List.of(text.endpoint()),
-                ClientOptions.defaults().withCredentials(new io.e3fx.launcher.client.Credentials("root", PASSWORD)));
+                List.of(text.endpoint()), ClientOptions.defaults().withCredentials(new Credentials("root", PASSWORD)));
         assertThat(value("/a")).contains("1");
     }
 
     @ParameterizedTest
     @EnumSource
-    void whatWasSentIsSentAgainAndCopied(Kind kind) throws Exception {
+    void loggedRequestsCanBeRepeatedAndCopied(Kind kind) throws Exception {
         start(kind);
         List<LoggedRequest> sent = new CopyOnWriteArrayList<>();
         ClusterAccess access = ClusterAccess.of(List.of(text.endpoint())).with(ApiVersion.V3);

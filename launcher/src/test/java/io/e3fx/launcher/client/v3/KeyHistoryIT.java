@@ -2,6 +2,7 @@ package io.e3fx.launcher.client.v3;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumingThat;
 
 import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.ClientOptions;
@@ -19,7 +20,7 @@ import io.e3fx.launcher.client.Ttl;
 import io.e3fx.launcher.client.Watch.Scope;
 import io.e3fx.launcher.client.Write;
 import io.e3fx.launcher.etcdctl.Relay;
-import java.net.URI;
+import io.e3fx.testkit.TestKit;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -42,7 +43,7 @@ import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Key history on one member of ours and on one of real etcd. The tests that compact or enable auth run last. */
+/** Key history on the test kit and on real etcd. The tests that compact or enable auth run last. */
 @ParameterizedClass
 @EnumSource(KeyHistoryIT.Kind.class)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -50,7 +51,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class KeyHistoryIT {
 
     enum Kind {
-        OURS,
+        KIT,
         REAL
     }
 
@@ -71,12 +72,12 @@ class KeyHistoryIT {
 
     @BeforeParameterizedClassInvocation
     static void start(Kind kind) throws Exception {
-        member = kind == Kind.REAL
-                ? ProcessServers.etcd(folder.resolve("real"))
-                : ProcessServers.ours(folder.resolve("ours"));
+        member = kind == Kind.REAL ? ProcessServers.etcd(folder) : new KitServers(new TestKit());
         member.start(1);
-        relay = new Relay(URI.create(member.endpoints().getFirst().toString()).getPort());
-        client = connect(ClientOptions.defaults().withListener((_, _, body) -> body.ifPresent(REQUESTS::add)));
+        relay = kind == Kind.REAL
+                ? new Relay(member.endpoints().getFirst().uri().getPort())
+                : null;
+        client = connect(member.options().withListener((_, _, body) -> body.ifPresent(REQUESTS::add)));
     }
 
     @AfterParameterizedClassInvocation
@@ -99,13 +100,14 @@ class KeyHistoryIT {
         long first = set("/small/a", "1");
         client.write(new Write.Delete(Key.of("/small/a")));
         fill("/other", 20, "x".repeat(20_000));
-        long before = relay.responseBytes();
+        long before = responseBytes();
         Past directory = past(client, "/small", Scope.SUBTREE);
         assertThat(directory.changes).containsExactly("CREATE /small/a null>1", "DELETE /small/a 1>null");
         assertThat(directory.coverage.isExhaustive()).isTrue();
         assertThat(past(client, "/small/a", Scope.KEY)).isEqualTo(directory);
         assertThat(client.changes(Key.of("/small/a"), first)).hasSize(2);
-        assertThat(relay.responseBytes() - before).isLessThan(20_000);
+        assumingThat(
+                kind == Kind.REAL, () -> assertThat(responseBytes() - before).isLessThan(20_000));
     }
 
     @Test
@@ -113,11 +115,12 @@ class KeyHistoryIT {
         set("/web", "1");
         set("/web/a", "2");
         set("/web-old/a", "x".repeat(20_000));
-        long before = relay.responseBytes();
+        long before = responseBytes();
         Past past = past(client, "/web", Scope.SUBTREE);
         assertThat(past.changes).containsExactly("CREATE /web null>1", "CREATE /web/a null>2");
         assertThat(past.coverage.isExhaustive()).isTrue();
-        assertThat(relay.responseBytes() - before).isLessThan(20_000);
+        assumingThat(
+                kind == Kind.REAL, () -> assertThat(responseBytes() - before).isLessThan(20_000));
     }
 
     @Test
@@ -249,7 +252,7 @@ class KeyHistoryIT {
         client.write(new Write.Delete(Key.of("/app/mine/b")));
         client.write(new Write.Delete(Key.of("/app/other")));
         member.enableAuth();
-        try (V3Client user = connect(ClientOptions.defaults().withCredentials(new Credentials("anna", "pass")))) {
+        try (V3Client user = connect(member.options().withCredentials(new Credentials("anna", "pass")))) {
             assertThat(past(user, "/app/mine/a", Scope.KEY).changes).containsExactly("CREATE /app/mine/a null>1");
             assertThat(past(user, "/app/mine/b", Scope.KEY).changes).hasSize(2);
             Past all = past(user, "/", Scope.SUBTREE);
@@ -325,9 +328,9 @@ class KeyHistoryIT {
                 .modRevision();
     }
 
-    private static void fill(String key, int revisions, String value) throws Exception {
+    private void fill(String key, int revisions, String value) throws Exception {
         Callable<Long> put = () -> set(key, value);
-        try (ExecutorService writers = Executors.newFixedThreadPool(16)) {
+        try (ExecutorService writers = Executors.newFixedThreadPool(kind == Kind.REAL ? 16 : 1)) {
             for (Future<Long> done : writers.invokeAll(Collections.nCopies(revisions, put))) {
                 done.get();
             }
@@ -335,6 +338,13 @@ class KeyHistoryIT {
     }
 
     private static V3Client connect(ClientOptions options) {
-        return new V3Client(List.of(Endpoint.parse("http://127.0.0.1:" + relay.port())), options);
+        return new V3Client(
+                relay == null ? member.endpoints() : List.of(Endpoint.parse("http://127.0.0.1:" + relay.port())),
+                options);
+    }
+
+    /** Only counted on a real connection. */
+    private static long responseBytes() {
+        return relay == null ? 0 : relay.responseBytes();
     }
 }

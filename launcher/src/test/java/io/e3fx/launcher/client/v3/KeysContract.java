@@ -82,27 +82,6 @@ interface KeysContract extends ContractPart {
     }
 
     @Test
-    default void listingSkipsTheContentsOfSubdirectories() throws Exception {
-        AtomicInteger requests = new AtomicInteger();
-        V3Client client = connect(options().withListener((_, _, _) -> requests.incrementAndGet()));
-        for (int directory = 0; directory < 10; directory++) {
-            for (int batch = 0; batch < 20; batch++) {
-                TxnRequest.Builder many = TxnRequest.newBuilder();
-                for (int i = 0; i < 100; i++) {
-                    many.addSuccess(op("/many/" + directory + "/" + (batch * 100 + i), "x".repeat(100)));
-                }
-                var _ = client.calls().ask(V3Method.TXN, many.build());
-            }
-        }
-        requests.set(0);
-        Children found = list(client, "/many");
-        assertThat(found.names()).hasSize(10).allMatch(name -> name.endsWith("/"));
-        assertThat(requests.get()).isLessThanOrEqualTo(20);
-        assertThat(found.bytes).isLessThan(100_000);
-        assertThat(list(client, "/many/3").nodes).hasSize(2000);
-    }
-
-    @Test
     default void listsAndWatchesWithACustomSeparator() throws Exception {
         AtomicInteger requests = new AtomicInteger();
         V3Client client = connect(options().withSeparator(':').withListener((_, _, _) -> requests.incrementAndGet()));
@@ -271,18 +250,6 @@ interface KeysContract extends ContractPart {
     }
 
     @Test
-    default void everyPageOfALargeDirectoryHasAPositiveLimit() throws Exception {
-        fill(connect(), "/paged", 3000, "v");
-        List<String> requests = new ArrayList<>();
-        assertThat(withValues(recording(requests), "/paged")).hasSize(3000);
-        // A limit that grows tenfold with each page overflows on the eleventh.
-        assertThat(requests)
-                .filteredOn(body -> body.contains("range_end"))
-                .hasSizeGreaterThan(10)
-                .allMatch(body -> body.matches(".*\"limit\":\"[12]00\".*"));
-    }
-
-    @Test
     default void aLargeDeletionIsWatchedWithoutRequestingFragments() throws Exception {
         int count = 3000;
         V3Client writer = connect();
@@ -308,7 +275,7 @@ interface KeysContract extends ContractPart {
                 .noneMatch(body -> body.contains("fragment"));
     }
 
-    private static void fill(V3Client client, String directory, int count, String value) throws Exception {
+    default void fill(V3Client client, String directory, int count, String value) throws Exception {
         for (int first = 0; first < count; first += 100) {
             TxnRequest.Builder batch = TxnRequest.newBuilder();
             for (int i = first; i < first + 100; i++) {
@@ -318,18 +285,18 @@ interface KeysContract extends ContractPart {
         }
     }
 
-    private V3Client recording(List<String> requests) {
+    default V3Client recording(List<String> requests) {
         return connect(options().withListener((_, _, body) -> body.ifPresent(requests::add)));
     }
 
-    private static List<KeyNode> withValues(V3Client client, String directory) throws Exception {
+    default List<KeyNode> withValues(V3Client client, String directory) throws Exception {
         Children children = new Children();
         children.wantsValues = true;
         client.list(Key.of(directory), children);
         return children.nodes;
     }
 
-    private static RequestOp op(String key, String value) {
+    default RequestOp op(String key, String value) {
         return RequestOp.newBuilder()
                 .setRequestPut(PutRequest.newBuilder()
                         .setKey(ByteString.copyFromUtf8(key))
@@ -337,7 +304,7 @@ interface KeysContract extends ContractPart {
                 .build();
     }
 
-    private static void put(V3Client client, String key, String value) throws Exception {
+    private void put(V3Client client, String key, String value) throws Exception {
         var _ = client.calls()
                 .ask(
                         V3Method.TXN,
@@ -357,20 +324,20 @@ interface KeysContract extends ContractPart {
                 + (event.node().isDirectory() ? "/" : event.node().key().isOwn() ? " own" : "");
     }
 
-    private static Children list(V3Client client, String directory) throws Exception {
+    default Children list(V3Client client, String directory) throws Exception {
         return list(client, Key.of(directory));
     }
 
-    private static Children list(V3Client client, Key directory) throws Exception {
+    default Children list(V3Client client, Key directory) throws Exception {
         Children children = new Children();
         children.itself = client.list(directory, children).value();
         return children;
     }
 
     final class Children implements Listing {
-        private final List<KeyNode> nodes = new ArrayList<>();
+        final List<KeyNode> nodes = new ArrayList<>();
         private KeyNode itself;
-        private long bytes;
+        long bytes;
         private boolean wantsValues;
 
         List<String> names() {

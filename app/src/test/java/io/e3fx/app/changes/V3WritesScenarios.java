@@ -2,9 +2,8 @@ package io.e3fx.app.changes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.e3fx.app.CuttableProxy;
-import io.e3fx.app.OneMember;
-import io.e3fx.app.V3Curl;
+import com.google.protobuf.ByteString;
+import com.google.protobuf.Message;
 import io.e3fx.app.changes.Journal.Direction;
 import io.e3fx.app.changes.TaskLabel.Activity;
 import io.e3fx.app.fx.Texts;
@@ -28,8 +27,7 @@ import io.e3fx.app.session.SubtreeReader;
 import io.e3fx.app.session.WriteResult;
 import io.e3fx.launcher.client.ApiVersion;
 import io.e3fx.launcher.client.Bytes;
-import io.e3fx.launcher.client.ClientOptions;
-import io.e3fx.launcher.client.Endpoint;
+import io.e3fx.launcher.client.EtcdException;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
 import io.e3fx.launcher.client.Scheduler;
@@ -37,11 +35,12 @@ import io.e3fx.launcher.client.Ttl;
 import io.e3fx.launcher.client.Write;
 import io.e3fx.launcher.client.http.RawRequest;
 import io.e3fx.launcher.client.v3.V3Client;
-import java.io.IOException;
-import java.nio.file.Path;
+import io.e3fx.launcher.client.v3.V3Method;
+import io.e3fx.messages.DeleteRangeRequest;
+import io.e3fx.messages.PutRequest;
+import io.e3fx.messages.RangeRequest;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -51,22 +50,16 @@ import java.util.function.BooleanSupplier;
 import java.util.function.IntFunction;
 import java.util.function.IntToLongFunction;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Tasks and undo on a v3 member, with leases, lost responses and a concurrent client. */
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Timeout(120)
-abstract class V3WritesIT {
+abstract class V3WritesScenarios {
 
     private static final OperationLimits LIMITS = OperationLimits.defaults();
-    private static final Scheduler CLOCK = Scheduler.SYSTEM;
-    private static final Job.Monitor MONITOR = new Job.Monitor() {
+    static final Job.Monitor MONITOR = new Job.Monitor() {
         @Override
         public boolean isCancelled() {
             return false;
@@ -77,61 +70,48 @@ abstract class V3WritesIT {
     };
 
     private final AtomicInteger requestCount = new AtomicInteger();
-    private OneMember member;
-    private CuttableProxy proxy;
     private Session session;
     private V3Client other;
-    private V3Curl curl;
-    private JournaledKeys keys;
+    private Scheduler clock;
+    JournaledKeys keys;
 
-    abstract OneMember startMember(Path folder, String... flags) throws IOException;
+    /** Drops the first response after a write is applied; the result says whether that has happened. */
+    abstract AtomicBoolean loseResponseWhen(BooleanSupplier isApplied, Runnable meanwhile);
 
-    @BeforeAll
-    void start(@TempDir Path folder) throws Exception {
-        member = startMember(folder);
-        member.awaitServing();
-        proxy = new CuttableProxy();
-        proxy.connect(member.port());
-        session = session(proxy.url());
-        other = new V3Client(Endpoint.parseList(member.url()), ClientOptions.defaults());
-        curl = new V3Curl(member.url(), List.of());
-    }
-
-    @AfterAll
-    void stop() throws Exception {
-        for (AutoCloseable resource : Arrays.asList(other, session, proxy, member)) {
-            if (resource != null) {
-                resource.close();
-            }
-        }
-    }
-
-    @BeforeEach
-    void clear() {
-        proxy.dropResponseIf(() -> false);
-        proxy.interceptRequests(_ -> CuttableProxy.Fate.FORWARD);
-        curl.ask("kv/deleterange", "{\"key\":\"AA==\",\"range_end\":\"AA==\"}");
+    /** Deletes all keys. The other client must not be subject to faults. */
+    void connect(ClusterAccess access, V3Client otherClient) {
+        clock = access.environment().scheduler();
+        session = session(access);
+        other = otherClient;
         keys = journaled(session);
+        ByteString all = ByteString.copyFrom(new byte[1]);
+        call(V3Method.DELETE_RANGE, DeleteRangeRequest.newBuilder().setKey(all).setRangeEnd(all));
+    }
+
+    @AfterEach
+    void disconnect() {
+        session.close();
+        other.close();
     }
 
     @Test
     void aLostResponseDoesNotRevokeTheNewLease() {
-        AtomicBoolean wasLost = loseResponseWhen(() -> curl.get("/a").equals("v"), () -> {});
+        AtomicBoolean wasLost = loseResponseWhen(() -> value("/a").equals("v"), () -> {});
         WriteResult result = task(Activity.WRITE).create(Key.of("/a"), Bytes.of("v"), new Ttl.Seconds(600));
         assertThat(wasLost).isTrue();
         assertThat(result).isInstanceOf(WriteResult.Done.class);
-        assertThat(curl.get("/a")).isEqualTo("v");
+        assertThat(value("/a")).isEqualTo("v");
     }
 
     @Test
     void deletingADirectoryReportsItsKeys() throws Exception {
-        List.of("/d", "/d/a", "/d/sub/b", "/d0").forEach(key -> curl.put(key, "v"));
+        List.of("/d", "/d/a", "/d/sub/b", "/d0").forEach(key -> put(key, "v"));
         assertThat(deletion("/d").run(MONITOR).applied()).isEqualTo(KeyTally.of(KeyTally.Effect.DELETE, 3));
     }
 
     @Test
     void aRejectedWriteRevokesTheNewLease() throws Exception {
-        curl.put("/a", "v");
+        put("/a", "v");
         List<Long> before = other.leases().ids();
         assertThat(keys.create(Key.of("/a"), Bytes.of("v"), new Ttl.Seconds(600)))
                 .isInstanceOf(WriteResult.Conflict.class);
@@ -141,7 +121,7 @@ abstract class V3WritesIT {
     @Test
     void aMoveWithALostResponseKeepsTheLeaseThroughUndoAndRedo() throws Exception {
         long lease = putLeased("/a");
-        AtomicBoolean wasLost = loseResponseWhen(() -> curl.get("/b").equals("v"), () -> {});
+        AtomicBoolean wasLost = loseResponseWhen(() -> value("/b").equals("v"), () -> {});
         assertThat(run(plan(Kind.MOVE, "/a", "/b")).isAllDone()).isTrue();
         assertThat(wasLost).isTrue();
         assertThat(keysOf(lease)).containsExactly("/b");
@@ -164,7 +144,7 @@ abstract class V3WritesIT {
         for (Ttl ttl : List.of(new Ttl.Unchanged(Optional.empty()), new Ttl.Seconds(600), Ttl.NONE)) {
             keys.save(Key.of("/a"), Bytes.of("edited"), ttl, read("/a").modRevision());
             assertThat(take(Direction.UNDO).isAllDone()).isTrue();
-            assertThat(curl.get("/a")).isEqualTo("v");
+            assertThat(value("/a")).isEqualTo("v");
             assertThat(keysOf(lease)).as("after %s", ttl).containsExactly("/a");
         }
     }
@@ -176,16 +156,16 @@ abstract class V3WritesIT {
         other.leases().revoke(lease);
         assertThat(take(Direction.UNDO).failures())
                 .containsExactly(new TaskFailure.Impossible(Key.of("/a"), UndoRefusal.EXPIRED));
-        assertThat(curl.get("/a")).isEmpty();
+        assertThat(value("/a")).isEmpty();
     }
 
     @Test
     void undoOfAMoveKeepsTheTargetIfTheSourceCannotBeRestored() {
-        curl.put("/a", "only copy");
+        put("/a", "only copy");
         run(plan(Kind.MOVE, "/a", "/b"));
-        curl.put("/a", "theirs");
+        put("/a", "theirs");
         assertThat(take(Direction.UNDO).failures()).extracting(TaskFailure::key).containsExactly(Key.of("/a"));
-        assertThat(curl.get("/b")).isEqualTo("only copy");
+        assertThat(value("/b")).isEqualTo("only copy");
     }
 
     @Test
@@ -202,71 +182,46 @@ abstract class V3WritesIT {
     }
 
     @Test
-    void aKeyHasATtlUntilItIsGone() {
-        assertThat(keys.create(Key.of("/a"), Bytes.of("v"), new Ttl.Seconds(2))).isInstanceOf(WriteResult.Done.class);
-        while (keys.read(Key.of("/a")) instanceof ReadResult.Found(KeyNode node, var _)) {
-            assertThat(node.ttl()).isPresent();
-        }
-    }
-
-    @Test
     void anUnguardedDirectoryDeleteIsNotSentTwice() {
-        curl.put("/d/old", "v");
-        loseResponseWhen(() -> curl.get("/d/old").isEmpty(), () -> curl.put("/d/new", "v"));
+        put("/d/old", "v");
+        loseResponseWhen(() -> value("/d/old").isEmpty(), () -> put("/d/new", "v"));
         assertThat(task(Activity.DELETE).write(new Write.DeleteTree(Key.of("/d"))))
                 .isInstanceOf(WriteResult.Done.class);
-        assertThat(curl.get("/d/new")).isEqualTo("v");
+        assertThat(value("/d/new")).isEqualTo("v");
     }
 
     @Test
     void aDirectoryDeleteWithALostResponseKeepsLaterKeysAndCanBeUndone() throws Exception {
         long lease = putLeased("/d/old");
         DeletionRun previewed = deletion("/d");
-        loseResponseWhen(() -> curl.get("/d/old").isEmpty(), () -> curl.put("/d/new", "v"));
+        loseResponseWhen(() -> value("/d/old").isEmpty(), () -> put("/d/new", "v"));
         assertThat(previewed.run(MONITOR).isAllDone()).isTrue();
-        assertThat(curl.get("/d/new")).isEqualTo("v");
+        assertThat(value("/d/new")).isEqualTo("v");
         assertThat(take(Direction.UNDO).isAllDone()).isTrue();
         assertThat(keysOf(lease)).containsExactly("/d/old");
-    }
-
-    @Test
-    void aDirectoryDeleteIsNotCreditedWithTheDeleteOfAKeyThatItWouldHaveKept() throws Exception {
-        curl.put("/d/1", "v");
-        DeletionRun previewed = deletion("/d");
-        curl.put("/d/1", "theirs");
-        proxy.interceptRequests(bytes -> {
-            if (!bytes.contains("/d/") || curl.get("/d/1").isEmpty()) {
-                return CuttableProxy.Fate.FORWARD;
-            }
-            curl.ask("kv/deleterange", "{\"key\":\"L2QvMQ==\"}");
-            return CuttableProxy.Fate.DROP;
-        });
-
-        assertThat(previewed.run(MONITOR).doneCount()).isZero();
-        assertThat(keys.keeper().journal().entries()).isEmpty();
     }
 
     @Test
     void aDirectoryDeleteKeepsKeysWrittenAfterThePreview() throws Exception {
         long lease = putLeased("/d", "/d/1", "/d/sub/2", "/d/modified");
         DeletionRun previewed = deletion("/d");
-        curl.put("/d/modified", "theirs");
-        curl.put("/d/sub/new", "theirs");
+        put("/d/modified", "theirs");
+        put("/d/sub/new", "theirs");
         TaskReport report = previewed.run(MONITOR);
         assertThat(report.doneCount()).isEqualTo(3);
         assertThat(report.totalCount()).isEqualTo(5);
         assertThat(report.failures())
                 .extracting(TaskFailure::key)
                 .containsExactlyInAnyOrder(Key.of("/d/modified"), Key.of("/d/sub/new"))
-                .allMatch(key -> curl.get(key.toString()).equals("theirs"));
+                .allMatch(key -> value(key.toString()).equals("theirs"));
         assertThat(keysOf(lease)).isEmpty();
     }
 
     @Test
     void countsTheKeysOfADirectoryThatIsLeftAsAWhole() throws Exception {
-        List.of("/d/1", "/d/2", "/d/3").forEach(key -> curl.put(key, "v"));
+        List.of("/d/1", "/d/2", "/d/3").forEach(key -> put(key, "v"));
         OptionalLong previewed = OptionalLong.of(revision());
-        curl.put("/d/3", "theirs");
+        put("/d/3", "theirs");
         OperationLimits tooSmall = new OperationLimits(new SubtreeReader.Bounds(2, 100), 1, 5, 100);
 
         TaskReport report =
@@ -292,7 +247,7 @@ abstract class V3WritesIT {
         List<TransferPlan.Item> items = nodes.stream()
                 .map(key -> new TransferPlan.Item(key, key.key(), TransferPlan.Place.FREE, Optional.empty()))
                 .toList();
-        assertThat(run(new TransferPlan(Kind.RESTORE, items, CLOCK.instant(), List.of()))
+        assertThat(run(new TransferPlan(Kind.RESTORE, items, clock.instant(), List.of()))
                         .isAllDone())
                 .isTrue();
         assertThat(keysOf(alive)).containsExactly("/restored/alive");
@@ -301,25 +256,25 @@ abstract class V3WritesIT {
 
     @Test
     void undoAndRedoOfADirectoryMoveAreComplete() {
-        curl.put("/a/one", "1");
-        curl.put("/a/sub/two", "2");
+        put("/a/one", "1");
+        put("/a/sub/two", "2");
         assertThat(run(plan(Kind.MOVE, "/a", "/b")).failures()).isEmpty();
         assertThat(keys.isUndoable(keys.keeper().journal().entries().getLast().number()))
                 .isTrue();
 
         assertThat(take(Direction.UNDO).failures()).isEmpty();
-        assertThat(curl.get("/a/sub/two")).isEqualTo("2");
+        assertThat(value("/a/sub/two")).isEqualTo("2");
         assertThat(keys.read(Key.of("/b"))).isInstanceOf(ReadResult.Missing.class);
 
         assertThat(take(Direction.REDO).failures()).isEmpty();
-        assertThat(curl.get("/b/sub/two")).isEqualTo("2");
+        assertThat(value("/b/sub/two")).isEqualTo("2");
         assertThat(keys.read(Key.of("/a"))).isInstanceOf(ReadResult.Missing.class);
     }
 
     @Test
     void aPlanCountsTheKeysThatItWouldDetach() throws Exception {
         putLeased("/a/shared", "/b/shared", "/b/detached");
-        curl.put("/a/detached", "v");
+        put("/a/detached", "v");
         assertThat(plan(Kind.COPY, "/a", "/b").detachedCount()).isEqualTo(1);
         assertThat(plan(Kind.TAKE_OVER, "/a", "/b").detachedCount()).isEqualTo(2);
     }
@@ -327,7 +282,7 @@ abstract class V3WritesIT {
     @Test
     void aMoveAndItsUndoAreOneRevisionEachAndCountOnlyKeys() throws Exception {
         for (String key : List.of("/a", "/a/1", "/a/x/2", "/a/x/y/3")) {
-            curl.put(key, "v");
+            put(key, "v");
         }
         long before = revision();
 
@@ -335,27 +290,27 @@ abstract class V3WritesIT {
         assertThat(revision()).isEqualTo(before + 1);
         assertAllDone(take(Direction.UNDO), 4);
         assertThat(revision()).isEqualTo(before + 2);
-        assertThat(curl.get("/a")).isEqualTo("v");
+        assertThat(value("/a")).isEqualTo("v");
     }
 
     @Test
     void aMoveOntoItsOwnSourcesLosesNoValue() {
-        curl.put("/a/b/k", "upper");
-        curl.put("/a/b/b/k", "lower");
+        put("/a/b/k", "upper");
+        put("/a/b/b/k", "lower");
 
         TransferPlan plan = plan(Kind.MOVE, "/a/b", "/a");
-        assertAllDone(new TransferRun(task(Activity.MOVE), plan, OnExisting.OVERWRITE, LIMITS, CLOCK).run(MONITOR), 2);
-        assertThat(List.of(curl.get("/a/k"), curl.get("/a/b/k"))).containsExactly("upper", "lower");
+        assertAllDone(new TransferRun(task(Activity.MOVE), plan, OnExisting.OVERWRITE, LIMITS, clock).run(MONITOR), 2);
+        assertThat(List.of(value("/a/k"), value("/a/b/k"))).containsExactly("upper", "lower");
 
         assertAllDone(take(Direction.UNDO), 2);
-        assertThat(List.of(curl.get("/a/b/k"), curl.get("/a/b/b/k"))).containsExactly("upper", "lower");
+        assertThat(List.of(value("/a/b/k"), value("/a/b/b/k"))).containsExactly("upper", "lower");
     }
 
     @Test
     void movesDirectoryMarkersLikeOtherKeys() {
-        curl.put("/a", "etcdv3_dir_$2H#%gRe3*t");
-        curl.put("/a/empty", "etcdv3_dir_$2H#%gRe3*t");
-        curl.put("/a/k", "v");
+        put("/a", "etcdv3_dir_$2H#%gRe3*t");
+        put("/a/empty", "etcdv3_dir_$2H#%gRe3*t");
+        put("/a/k", "v");
 
         assertAllDone(run(plan(Kind.MOVE, "/a", "/b")), 3);
 
@@ -367,70 +322,48 @@ abstract class V3WritesIT {
 
     @Test
     void movesAKeyBelowItsOwnNameAndOntoTheNameOfADirectory() {
-        curl.put("/a", "v");
-        curl.put("/d/k", "below");
+        put("/a", "v");
+        put("/d/k", "below");
 
         assertAllDone(run(plan(Kind.MOVE, "/a", "/a/b")), 1);
         TaskReport report = run(plan(Kind.MOVE, "/a/b", "/d"));
 
         assertThat(report.applied().done(Texts.load())).isEqualTo("Moved 1 key");
-        assertThat(List.of(curl.get("/d"), curl.get("/d/k"), curl.get("/a/b"))).containsExactly("v", "below", "");
+        assertThat(List.of(value("/d"), value("/d/k"), value("/a/b"))).containsExactly("v", "below", "");
     }
 
     @Test
     void skipsTheSecondOfTwoKeysWithOneDestination() {
-        curl.put("/k", "with a slash");
-        curl.put("k", "without");
+        put("/k", "with a slash");
+        put("k", "without");
 
         TransferPlan plan = plan(Kind.TAKE_OVER, "/", "/copy");
 
         assertThat(run(plan).failures())
                 .containsExactly(new TaskFailure.Blocked(Key.of("/copy/k"), TaskFailure.Blocked.Reason.DUPLICATE));
-        assertThat(curl.get("/copy/k")).isEqualTo("with a slash");
+        assertThat(value("/copy/k")).isEqualTo("with a slash");
     }
 
     @Test
     void aSaveWithALostResponseIsFoundEvenIfItWasOverwritten() {
-        curl.put("/a", "old");
+        put("/a", "old");
         long shown = read("/a").modRevision();
-        loseResponseWhen(() -> curl.get("/a").equals("mine"), () -> curl.put("/a", "theirs"));
+        loseResponseWhen(() -> value("/a").equals("mine"), () -> put("/a", "theirs"));
 
         assertThat(keys.save(Key.of("/a"), Bytes.of("mine"), Ttl.NONE, shown))
                 .isInstanceOfSatisfying(
                         WriteResult.Done.class,
                         done -> assertThat(done.event().prevNode().flatMap(KeyNode::value))
                                 .contains(Bytes.of("old")));
-        assertThat(curl.get("/a")).isEqualTo("theirs");
+        assertThat(value("/a")).isEqualTo("theirs");
     }
 
     @Test
     void aCreateWithALostResponseIsNotRepeatedAfterSomeoneDeletedTheKey() {
-        loseResponseWhen(() -> curl.get("/a").equals("v"), () -> curl.ask("kv/deleterange", "{\"key\":\"L2E=\"}"));
+        loseResponseWhen(() -> value("/a").equals("v"), () -> delete("/a"));
 
         assertThat(keys.create(Key.of("/a"), Bytes.of("v"), Ttl.NONE)).isInstanceOf(WriteResult.Done.class);
-        assertThat(curl.get("/a")).isEmpty();
-    }
-
-    @Test
-    void aDelayedRequestThatOvertakesItsRepetitionIsReportedAsApplied() {
-        AtomicInteger sent = new AtomicInteger();
-        proxy.interceptRequests(bytes -> {
-            if (bytes.contains("delayed value") && sent.incrementAndGet() == 1) {
-                return CuttableProxy.Fate.DELAY;
-            }
-            if (bytes.contains("delayed value")) {
-                proxy.deliverDelayed();
-                while (curl.get("/a").isEmpty()) {
-                    Thread.onSpinWait();
-                }
-            }
-            return CuttableProxy.Fate.FORWARD;
-        });
-
-        assertThat(task(Activity.WRITE).create(Key.of("/a"), Bytes.of("delayed value"), Ttl.NONE))
-                .isInstanceOf(WriteResult.Done.class);
-        assertThat(sent).hasValue(2);
-        assertThat(read("/a").version()).isOne();
+        assertThat(value("/a")).isEmpty();
     }
 
     @Test
@@ -453,14 +386,14 @@ abstract class V3WritesIT {
                     .isEmpty();
         }
         assertThat(keysOf(lease)).containsExactly("/a", "/d/1", "/d/2");
-        assertThat(List.of(curl.get("/a"), curl.get("/b"))).containsExactly("v", "");
+        assertThat(List.of(value("/a"), value("/b"))).containsExactly("v", "");
     }
 
     @Test
     void aRequestThatDeletesMoreThanTheJournalKeepsCannotBeUndone() throws Exception {
         JournalLimits limits = new JournalLimits(10, 1000, new SubtreeReader.Bounds(2, 1000));
         keys = new JournaledKeys(
-                session.keys(), new JournalKeeper(limits, () -> {}), limits, CLOCK, _ -> {}, new OwnWrites());
+                session.keys(), new JournalKeeper(limits, () -> {}), limits, clock, _ -> {}, new OwnWrites());
         putLeased("/d/1", "/d/2", "/d/3");
 
         send("deleterange", "{'key':'L2Qv','range_end':'L2Qw'}");
@@ -495,53 +428,18 @@ abstract class V3WritesIT {
         assertThat(requestCount).hasValueLessThan(4 * transactions + 20);
     }
 
-    @Test
-    void operationsAdaptToTheLimitsOfTheServer(@TempDir Path folder) throws Exception {
-        try (OneMember limited = startMember(folder, "--max-txn-ops=64", "--max-request-bytes=100000");
-                Session there = session(limited.awaitServing().url())) {
-            keys = journaled(there);
-            assertAllDone(run(restore(80, i -> "/d/" + i, 1, _ -> 0)), 80);
-            assertThat(keys.read(Key.of("/d"))).isInstanceOf(ReadResult.Found.class);
-
-            assertAllDone(run(plan(Kind.MOVE, "/d", "/e")), 80);
-            assertAllDone(take(Direction.UNDO), 80);
-            assertAllDone(run(restore(100, i -> "/large/" + i, 40_000, _ -> 0)), 100);
-
-            assertThat(run(restore(1, _ -> "/huge", 3_000_000, _ -> 0)).failures())
-                    .singleElement()
-                    .isInstanceOf(TaskFailure.Failed.class);
-        }
-    }
-
-    @Test
-    void anOperationWithinRaisedLimitsIsOneRevision(@TempDir Path folder) throws Exception {
-        try (OneMember raised = startMember(folder, "--max-txn-ops=1000");
-                Session there = session(raised.awaitServing().url())) {
-            keys = journaled(there);
-
-            run(restore(1000, i -> "/d/" + i, 1, _ -> 0));
-
-            assertThat(read("/d/999").modRevision()).isEqualTo(read("/d/0").modRevision());
-        }
-    }
-
-    private Session session(String url) {
-        ClusterAccess access = ClusterAccess.of(Endpoint.parseList(url)).with(ApiVersion.V3);
-        return new Session(access, _ -> {}, _ -> {}, _ -> requestCount.incrementAndGet());
-    }
-
-    private static JournaledKeys journaled(Session of) {
+    JournaledKeys journaled(Session of) {
         JournalLimits limits = JournalLimits.defaults();
         return new JournaledKeys(
-                of.keys(), new JournalKeeper(limits, () -> {}), limits, CLOCK, _ -> {}, new OwnWrites());
+                of.keys(), new JournalKeeper(limits, () -> {}), limits, clock, _ -> {}, new OwnWrites());
     }
 
-    private static void assertAllDone(TaskReport report, int count) {
+    static void assertAllDone(TaskReport report, int count) {
         assertThat(report)
                 .isEqualTo(new TaskReport(count, count, report.applied(), List.of(), TaskReport.End.COMPLETE));
     }
 
-    private static TransferPlan restore(int count, IntFunction<String> name, int valueBytes, IntToLongFunction lease) {
+    TransferPlan restore(int count, IntFunction<String> name, int valueBytes, IntToLongFunction lease) {
         Optional<Bytes> value = Optional.of(Bytes.of("v".repeat(valueBytes)));
         List<TransferPlan.Item> items = IntStream.range(0, count)
                 .mapToObj(i -> new KeyNode(
@@ -557,7 +455,7 @@ abstract class V3WritesIT {
                         1))
                 .map(key -> new TransferPlan.Item(key, key.key(), TransferPlan.Place.FREE, Optional.empty()))
                 .toList();
-        return new TransferPlan(Kind.RESTORE, items, CLOCK.instant(), List.of());
+        return new TransferPlan(Kind.RESTORE, items, clock.instant(), List.of());
     }
 
     /** Sends JSON with single quotes as the Requests pane does, and returns the response. */
@@ -570,23 +468,9 @@ abstract class V3WritesIT {
         return other.confirm().etcdIndex().orElseThrow();
     }
 
-    private DeletionRun deletion(String directory) throws InterruptedException {
+    DeletionRun deletion(String directory) throws InterruptedException {
         OptionalLong revision = ((Result.Done<OptionalLong>) session.revision()).value();
         return new DeletionRun(task(Activity.DELETE), List.of(read(directory)), revision, LIMITS);
-    }
-
-    /** Drops the first response after a write is applied; the result says whether that has happened. */
-    private AtomicBoolean loseResponseWhen(BooleanSupplier isApplied, Runnable meanwhile) {
-        AtomicBoolean wasLost = new AtomicBoolean();
-        proxy.dropResponseIf(() -> {
-            boolean drops = !wasLost.get() && isApplied.getAsBoolean();
-            if (drops) {
-                wasLost.set(true);
-                meanwhile.run();
-            }
-            return drops;
-        });
-        return wasLost;
     }
 
     private long putLeased(String... paths) throws Exception {
@@ -603,26 +487,54 @@ abstract class V3WritesIT {
                 .toList();
     }
 
-    private KeyNode read(String path) {
+    KeyNode read(String path) {
         return ((ReadResult.Found) keys.read(Key.of(path))).node();
     }
 
-    private KeyAccess task(Activity activity) {
+    KeyAccess task(Activity activity) {
         return keys.together(new TaskLabel(activity, "/")).persistent(() -> false);
     }
 
-    private TransferPlan plan(Kind kind, String source, String target) {
-        var result = new TransferSurvey(keys, LIMITS, CLOCK)
+    TransferPlan plan(Kind kind, String source, String target) {
+        var result = new TransferSurvey(keys, LIMITS, clock)
                 .survey(Transfer.to(kind, Key.of(source), Key.of(target)), () -> false, _ -> {});
         return ((TransferSurvey.Result.Planned) result).plan();
     }
 
-    private TaskReport run(TransferPlan plan) {
+    TaskReport run(TransferPlan plan) {
         KeyAccess task = task(plan.kind() == Kind.MOVE ? Activity.MOVE : Activity.COPY);
-        return new TransferRun(task, plan, OnExisting.STOP, LIMITS, CLOCK).run(MONITOR);
+        return new TransferRun(task, plan, OnExisting.STOP, LIMITS, clock).run(MONITOR);
     }
 
-    private TaskReport take(Direction direction) {
+    TaskReport take(Direction direction) {
         return new UndoRun(keys, keys.keeper().journal().entries().getLast(), direction).run(MONITOR);
+    }
+
+    Session session(ClusterAccess access) {
+        return new Session(access.with(ApiVersion.V3), _ -> {}, _ -> {}, _ -> requestCount.incrementAndGet());
+    }
+
+    void put(String key, String value) {
+        call(
+                V3Method.PUT,
+                PutRequest.newBuilder().setKey(ByteString.copyFromUtf8(key)).setValue(ByteString.copyFromUtf8(value)));
+    }
+
+    void delete(String key) {
+        call(V3Method.DELETE_RANGE, DeleteRangeRequest.newBuilder().setKey(ByteString.copyFromUtf8(key)));
+    }
+
+    /** Empty if the key does not exist. */
+    String value(String key) {
+        var found = call(V3Method.RANGE, RangeRequest.newBuilder().setKey(ByteString.copyFromUtf8(key)));
+        return found.getKvsCount() == 0 ? "" : found.getKvs(0).getValue().toStringUtf8();
+    }
+
+    private <R extends Message> R call(V3Method<R> method, Message.Builder request) {
+        try {
+            return other.calls().ask(method, request.build()).value();
+        } catch (EtcdException | InterruptedException e) {
+            throw new IllegalStateException(e);
+        }
     }
 }

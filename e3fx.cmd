@@ -78,7 +78,7 @@ type nul > "%RUNS%\begun"
 rem Jars of other versions must not stay beside the new ones.
 for %%D in (node\target\lib launcher\target\lib app\target\lib app\target\javafx packaging\target\e3fx) do if exist "%ROOT%\%%D" rmdir /s /q "%ROOT%\%%D"
 set "JAVA_HOME=%JDK%"
-call mvn -B -f "%ROOT%\pom.xml" -P "!format" -Dlint.skip -Dmaven.test.skip=true package 1>&2
+call mvn -B -f "%ROOT%\pom.xml" -P "!format" -Dmaven.test.skip=true package 1>&2
 if errorlevel 1 (
   echo e3fx: the build failed 1>&2
   exit /b 1

@@ -395,7 +395,7 @@
       </build>
     </profile>
     <profile>
-      <!-- Instead of the tests: pictures of every page into app/target/pictures; needs a display of 2880 x 1800, see docs/CONTRIBUTING.md. -->
+      <!-- Instead of the tests: pictures of every page into app/target/pictures; needs a display of 2880 x 1800, see docs/testing.md. -->
       <id>pictures</id>
       <properties><test.forks>1</test.forks></properties>
       <build>

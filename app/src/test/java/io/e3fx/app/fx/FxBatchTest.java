@@ -14,8 +14,11 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(20)
 class FxBatchTest {
 
-    private final BlockingQueue<Runnable> pulses = new LinkedBlockingQueue<>();
-    private final FxMailbox mailbox = new FxMailbox(Scheduler.SYSTEM, pulses::add);
+    @AutoClose
+private final VirtualScheduler clock = new VirtualScheduler();
+
+private final BlockingQueue<Runnable> pulses = new LinkedBlockingQueue<>();
+    private final FxMailbox mailbox = new FxMailbox(clock, pulses::add);
     private final List<List<Integer>> read = new ArrayList<>();
 
     @Test
@@ -34,25 +37,24 @@ class FxBatchTest {
         FxBatch<Integer> batch = FxBatch.calm(mailbox, read::add);
         batch.add(1);
         pulse();
-        long began = System.nanoTime();
         batch.add(2);
-        batch.add(3);
-        pulse();
-        assertThat(System.nanoTime() - began).isGreaterThan(TimeUnit.MILLISECONDS.toNanos(50));
+batch.add(3);
+clock.advance(Duration.ofMillis(99));
+assertThat(pulses).isEmpty();
+clock.advance(Duration.ofMillis(1));
+pulse();
         assertThat(read).containsExactly(List.of(1), List.of(2, 3));
     }
 
     @Test
     void whoFillsItWaitsWhileItIsFull() throws InterruptedException {
         FxBatch<Integer> batch = new FxBatch<>(mailbox, read::add);
-        Thread filler = Thread.ofVirtual().start(() -> {
+        Thread filler = clock.start("filler", () -> {
             for (int i = 0; i <= FxBatch.MOST_WAITING; i++) {
                 batch.add(i);
             }
         });
-        while (filler.getState() != Thread.State.WAITING) {
-            Thread.onSpinWait();
-        }
+        clock.settle();
         pulse();
         filler.join();
         pulse();

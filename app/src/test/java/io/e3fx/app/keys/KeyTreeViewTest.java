@@ -14,6 +14,7 @@ import io.e3fx.launcher.client.ApiVersion;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.testkit.TestKit;
 import java.time.Duration;
+import java.lang.management.ManagementFactory;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -89,18 +90,23 @@ class KeyTreeViewTest {
         keys.putMany(MANY, i -> "/big/k%06d".formatted(i), "v");
         robot.interact(() -> model.open(Key.ROOT));
         long revision = keys.etcdIndex();
-        Instant begin = Instant.now();
+        Duration before = fxCpuTime();
         robot.interact(() -> model.open(Key.of("/big")));
         List<WatchUpdate> changes = IntStream.range(0, 1000)
                 .<WatchUpdate>mapToObj(
                         i -> new WatchUpdate.Changed(set(key("/big/n%06d".formatted(i), "v", revision + 1 + i))))
                 .toList();
         robot.interact(() -> model.accept(changes));
-        assertThat(Duration.between(begin, Instant.now())).isLessThan(Duration.ofSeconds(5));
+        assertThat(fxCpuTime().minus(before)).isLessThan(Duration.ofSeconds(5));
         assertThat(view.control().lines().size()).isEqualTo(2 + MANY + 1000);
     }
 
-    private List<String> lines() {
+    /** Unlike elapsed time, this does not grow with the load on the machine. */
+private static Duration fxCpuTime() {
+return Duration.ofNanos(FxExtension.onFx(ManagementFactory.getThreadMXBean()::getCurrentThreadCpuTime));
+}
+
+private List<String> lines() {
         TreeLines lines = view.control().lines();
         return IntStream.range(0, lines.size())
                 .mapToObj(place -> KeyNodes.text(lines.get(place).id()))

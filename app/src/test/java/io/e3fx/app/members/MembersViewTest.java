@@ -68,7 +68,7 @@ class MembersViewTest {
     @Test
     void inANarrowWindowARoleIsStillInTheAccessibleName(FxRobot robot) throws Exception {
         robot.interact(() -> stage.setWidth(500));
-        WaitForAsyncUtils.waitFor(20, TimeUnit.SECONDS, () -> FxExtension.onFx(() -> !shows(robot, "Leader")));
+        assertThat(shows(robot, "Leader")).isFalse();
         assertThat(robot.lookup("#member-etcd1").query().getAccessibleText()).isEqualTo("etcd1: Leader");
         assertThat(shows(robot, "Down 0 s")).isTrue();
         assertThat(shows(robot, "Term 2")).isTrue();

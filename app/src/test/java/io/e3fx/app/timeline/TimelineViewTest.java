@@ -48,7 +48,10 @@ class TimelineViewTest {
     /** The sessions are never started, and their probes are fakes. */
     private static final ClusterAccess ACCESS = ClusterAccess.of(Endpoint.parseList("http://127.0.0.1:1"));
 
-    private final TimelineViewModel model = new TimelineViewModel(false, Scheduler.SYSTEM);
+    @AutoClose
+private final VirtualScheduler clock = new VirtualScheduler();
+
+private final TimelineViewModel model = new TimelineViewModel(false, clock);
     private final MembersViewModel members = new MembersViewModel(MemberActions.none());
     private final BooleanProperty readOnly = new SimpleBooleanProperty();
     private final Subscriptions sessions = new Subscriptions();
@@ -82,16 +85,9 @@ class TimelineViewTest {
         assertThat(startedProbeCount).isZero();
 
         robot.interact(probe::fire);
-        WaitForAsyncUtils.waitFor(
-                30,
-                TimeUnit.SECONDS,
-                () -> FxExtension.onFx(() -> {
-                    poll();
-                    return model.history()
-                            .metric(Metric.WRITE_LATENCY)
-                            .current()
-                            .isPresent();
-                }));
+        clock.advance(Duration.ofSeconds(1));
+robot.interact(this::poll);
+assertThat(model.history().metric(Metric.WRITE_LATENCY).current()).isPresent();
 
         robot.interact(() -> {
             readOnly.set(true);

@@ -2,12 +2,13 @@ package io.e3fx.app.fx;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.e3fx.launcher.client.Scheduler;
+import io.e3fx.testkit.VirtualScheduler;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -15,9 +16,9 @@ import org.junit.jupiter.api.Timeout;
 class FxBatchTest {
 
     @AutoClose
-private final VirtualScheduler clock = new VirtualScheduler();
+    private final VirtualScheduler clock = new VirtualScheduler();
 
-private final BlockingQueue<Runnable> pulses = new LinkedBlockingQueue<>();
+    private final BlockingQueue<Runnable> pulses = new LinkedBlockingQueue<>();
     private final FxMailbox mailbox = new FxMailbox(clock, pulses::add);
     private final List<List<Integer>> read = new ArrayList<>();
 
@@ -38,11 +39,11 @@ private final BlockingQueue<Runnable> pulses = new LinkedBlockingQueue<>();
         batch.add(1);
         pulse();
         batch.add(2);
-batch.add(3);
-clock.advance(Duration.ofMillis(99));
-assertThat(pulses).isEmpty();
-clock.advance(Duration.ofMillis(1));
-pulse();
+        batch.add(3);
+        clock.advance(Duration.ofMillis(99));
+        assertThat(pulses).isEmpty();
+        clock.advance(Duration.ofMillis(1));
+        pulse();
         assertThat(read).containsExactly(List.of(1), List.of(2, 3));
     }
 

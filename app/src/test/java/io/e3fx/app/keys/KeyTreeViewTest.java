@@ -13,9 +13,8 @@ import io.e3fx.app.session.WatchUpdate;
 import io.e3fx.launcher.client.ApiVersion;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.testkit.TestKit;
-import java.time.Duration;
 import java.lang.management.ManagementFactory;
-import java.time.Instant;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -102,11 +101,11 @@ class KeyTreeViewTest {
     }
 
     /** Unlike elapsed time, this does not grow with the load on the machine. */
-private static Duration fxCpuTime() {
-return Duration.ofNanos(FxExtension.onFx(ManagementFactory.getThreadMXBean()::getCurrentThreadCpuTime));
-}
+    private static Duration fxCpuTime() {
+        return Duration.ofNanos(FxExtension.onFx(ManagementFactory.getThreadMXBean()::getCurrentThreadCpuTime));
+    }
 
-private List<String> lines() {
+    private List<String> lines() {
         TreeLines lines = view.control().lines();
         return IntStream.range(0, lines.size())
                 .mapToObj(place -> KeyNodes.text(lines.get(place).id()))

@@ -21,14 +21,13 @@ import io.e3fx.app.session.Session;
 import io.e3fx.app.session.WriteCaution;
 import io.e3fx.app.session.WriteProbe;
 import io.e3fx.launcher.client.Endpoint;
-import io.e3fx.launcher.client.Scheduler;
+import io.e3fx.testkit.VirtualScheduler;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.concurrent.TimeUnit;
 import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.SimpleBooleanProperty;
 import javafx.scene.Scene;
@@ -36,11 +35,11 @@ import javafx.scene.control.CheckBox;
 import javafx.scene.layout.StackPane;
 import javafx.stage.Stage;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.testfx.api.FxRobot;
 import org.testfx.framework.junit5.Start;
-import org.testfx.util.WaitForAsyncUtils;
 
 @ExtendWith(FxExtension.class)
 class TimelineViewTest {
@@ -49,9 +48,9 @@ class TimelineViewTest {
     private static final ClusterAccess ACCESS = ClusterAccess.of(Endpoint.parseList("http://127.0.0.1:1"));
 
     @AutoClose
-private final VirtualScheduler clock = new VirtualScheduler();
+    private final VirtualScheduler clock = new VirtualScheduler();
 
-private final TimelineViewModel model = new TimelineViewModel(false, clock);
+    private final TimelineViewModel model = new TimelineViewModel(false, clock);
     private final MembersViewModel members = new MembersViewModel(MemberActions.none());
     private final BooleanProperty readOnly = new SimpleBooleanProperty();
     private final Subscriptions sessions = new Subscriptions();
@@ -86,8 +85,8 @@ private final TimelineViewModel model = new TimelineViewModel(false, clock);
 
         robot.interact(probe::fire);
         clock.advance(Duration.ofSeconds(1));
-robot.interact(this::poll);
-assertThat(model.history().metric(Metric.WRITE_LATENCY).current()).isPresent();
+        robot.interact(this::poll);
+        assertThat(model.history().metric(Metric.WRITE_LATENCY).current()).isPresent();
 
         robot.interact(() -> {
             readOnly.set(true);
@@ -122,7 +121,7 @@ assertThat(model.history().metric(Metric.WRITE_LATENCY).current()).isPresent();
     @Test
     void selectingAnEventMovesTheCursorAndWidensTheRange(FxRobot robot) throws Exception {
         TimelineChart chart = robot.lookup("#timeline-chart").query();
-        Instant now = Instant.now();
+        Instant now = clock.instant();
         InjectedFault partition =
                 new InjectedFault("b", InjectedFault.Kind.PARTITION, List.of(), false, Duration.ZERO, now);
         robot.interact(() -> {

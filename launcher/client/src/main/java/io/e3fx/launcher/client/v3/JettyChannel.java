@@ -10,7 +10,6 @@ import io.e3fx.launcher.client.NotSentException;
 import io.e3fx.launcher.client.Tunnel;
 import io.e3fx.launcher.client.http.Relay;
 import io.e3fx.launcher.client.http.Transport;
-import io.grpc.Status;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.ConnectException;
@@ -43,7 +42,6 @@ import org.eclipse.jetty.util.SocketAddressResolver;
 import org.eclipse.jetty.util.component.LifeCycle;
 import org.eclipse.jetty.util.ssl.SslContextFactory;
 import org.eclipse.jetty.util.thread.QueuedThreadPool;
-import org.testfx.framework.junit5.Start;
 
 /** gRPC over Jetty's HTTP/2 client, with persistent connections. */
 final class JettyChannel implements GrpcChannel {

@@ -88,6 +88,7 @@ class TimelineViewTest {
         robot.interact(this::poll);
         assertThat(model.history().metric(Metric.WRITE_LATENCY).current()).isPresent();
 
+        clock.advance(Duration.ofSeconds(1));
         robot.interact(() -> {
             readOnly.set(true);
             follow(ACCESS.with(WriteCaution.READ_ONLY));
@@ -108,6 +109,7 @@ class TimelineViewTest {
             follow(ACCESS);
             view.setVisible(false);
         });
+        clock.advance(Duration.ofSeconds(1));
         long before = FxExtension.onFx(chart::drawCount);
         robot.interact(this::poll);
         Frames.await(3);
@@ -121,6 +123,7 @@ class TimelineViewTest {
     @Test
     void selectingAnEventMovesTheCursorAndWidensTheRange(FxRobot robot) throws Exception {
         TimelineChart chart = robot.lookup("#timeline-chart").query();
+        clock.advance(Duration.ofSeconds(1));
         Instant now = clock.instant();
         InjectedFault partition =
                 new InjectedFault("b", InjectedFault.Kind.PARTITION, List.of(), false, Duration.ZERO, now);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.fx.FxExtension;
 import io.e3fx.launcher.client.Key;
+import io.e3fx.launcher.client.Scheduler;
 import java.io.File;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -74,7 +75,7 @@ class ClipboardKeysTest {
             @Override
             public void releaseFiles(boolean areUnused) {}
         };
-        TreeDrag drag = new TreeDrag(null, drops, _ -> KEY, _ -> {}, _ -> {});
+        TreeDrag drag = new TreeDrag(null, drops, Scheduler.SYSTEM, _ -> KEY, _ -> {}, _ -> {});
         drag.take(List.of(Key.of("/a")));
         assertThat(drag.drop(DIRECTORY, List.of(), TreeDrops.Kind.COPY)).isTrue();
         assertThat(drag.drop(KEY, List.of(new File("some.txt")), TreeDrops.Kind.COPY))

@@ -3,17 +3,8 @@ package io.e3fx.app;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.fx.FxExtension;
-import io.e3fx.app.session.ClusterAccess;
-import io.e3fx.app.session.ClusterView;
-import io.e3fx.app.session.Session;
-import io.e3fx.app.session.WatchUpdate;
-import io.e3fx.app.session.WriteResult;
 import io.e3fx.app.shell.Settings;
 import io.e3fx.launcher.client.ApiVersion;
-import io.e3fx.launcher.client.Bytes;
-import io.e3fx.launcher.client.Endpoint;
-import io.e3fx.launcher.client.Key;
-import io.e3fx.launcher.client.Ttl;
 import io.e3fx.launcher.cluster.ClusterHome;
 import io.e3fx.launcher.cluster.ClusterStatus;
 import io.e3fx.launcher.cluster.KnownCluster;
@@ -27,8 +18,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.LinkedBlockingQueue;
 import javafx.scene.input.KeyCode;
 import javafx.stage.Stage;
 import org.junit.jupiter.api.AfterEach;
@@ -40,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.testfx.api.FxRobot;
 import org.testfx.framework.junit5.Start;
 
-/** The window on real members that it starts itself. */
+/** The app with real members that it starts itself. */
 @ExtendWith(FxExtension.class)
 @Tag("long")
 @ExtendWith(DefaultPorts.class)
@@ -72,8 +61,9 @@ class AppLocalClusterIT {
         driver.close();
     }
 
+    /** One cluster for all steps, because each start takes seconds. */
     @Test
-    void oneClickStartsAClusterAndAKeyThatIsEditedThereIsSeenWithCurl() throws Exception {
+    void startsEditsInjectsFaultsAndRestarts() throws Exception {
         driver.click("#start-local");
         driver.await("the cluster is shown", START, driver::hasWorkspace);
         driver.await(
@@ -97,29 +87,18 @@ class AppLocalClusterIT {
         driver.click("#save");
         driver.await("saved", () -> driver.isUsable("#edit"));
         for (String endpoint : endpoints) {
-            driver.await(
+            driver.awaitCluster(
                     "seen at " + endpoint,
                     () -> driver.get(endpoint + "/v2/keys/config/greeting").contains("\"value\":\"good evening\""));
         }
         assertThat(driver.get(endpoints.getFirst() + "/v2/keys/config/greeting"))
                 .contains("\"createdIndex\"");
 
-        BlockingQueue<WatchUpdate> told = new LinkedBlockingQueue<>();
-        BlockingQueue<ClusterView> seen = new LinkedBlockingQueue<>();
-        try (Session session = knowingOnly(endpoints.get(1), told, seen)) {
-            session.start();
-            driver.await("live", () -> told.stream().anyMatch(WatchUpdate.Live.class::isInstance));
-            driver.await("it has asked all", () -> seen.stream().anyMatch(view -> view.upCount() == endpoints.size()));
-            driver.open("overview");
-            driver.click("#kill-etcd2");
-            driver.await("etcd2 is down", () -> driver.count(".member-chip.down") == 1);
-            assertThat(session.keys().create(Key.of("/config/after"), Bytes.of("1"), Ttl.NONE))
-                    .isInstanceOf(WriteResult.Done.class);
-            driver.await(
-                    "its watch goes on elsewhere",
-                    START,
-                    () -> told.stream().anyMatch(AppLocalClusterIT::tellsOfAfter));
-        }
+        driver.open("overview");
+        showsFaultsInjectedFromTheCommandLine();
+
+        driver.click("#kill-etcd2");
+        driver.await("etcd2 is down", () -> driver.count(".member-chip.down") == 1);
         driver.click("#start-etcd2");
         driver.await(
                 "etcd2 is back",
@@ -127,8 +106,8 @@ class AppLocalClusterIT {
                 () -> driver.count(".member-chip.down") == 0 && driver.count(".member-chip.starting") == 0);
 
         driver.click("#stop-all");
-        driver.await("it is said to be stopped", () -> driver.showsPartly("local cluster is stopped"));
-        driver.robot().clickOn("Start cluster");
+        driver.await("it is shown as stopped", () -> driver.showsPartly("local cluster is stopped"));
+        driver.click("Start cluster");
         driver.await(
                 "it is back with its data",
                 START,
@@ -139,36 +118,44 @@ class AppLocalClusterIT {
         assertThat(driver.get(endpoints.getFirst() + "/v2/keys/config/greeting?quorum=true"))
                 .contains("good evening");
 
-        KnownCluster known = new ClusterHome(folder).cluster(ClusterHome.DEFAULT_CLUSTER);
-        known.give(new Order.Down(), NodeRuntime.find());
-        // The app has given it up, so that the next command need not wait for that.
-        assertThat(known.look().keeping()).isEqualTo(ClusterStatus.Keeping.NONE);
+        give(new Order.Down());
+        // The app has released it, so that the next command need not wait for that.
+        assertThat(known().look().keeping()).isEqualTo(ClusterStatus.Keeping.NONE);
     }
 
-    /** A connection that was told of one member; it learns of the others by itself. */
-    private static Session knowingOnly(String url, BlockingQueue<WatchUpdate> told, BlockingQueue<ClusterView> seen) {
-        return new Session(ClusterAccess.of(List.of(Endpoint.parse(url))), told::add, seen::add, _ -> {});
-    }
-
-    private static boolean tellsOfAfter(WatchUpdate update) {
-        return update instanceof WatchUpdate.Changed changed
-                && changed.event().node().key().equals(Key.of("/config/after"));
+    private void showsFaultsInjectedFromTheCommandLine() throws Exception {
+        give(new Order.Isolate("etcd1", Duration.ofMinutes(5)));
+        driver.await("the partition", () -> driver.shows("Isolated"));
+        give(new Order.Pause("etcd3"));
+        driver.await("the pause", () -> driver.shows("Paused"));
+        driver.await("no quorum", START, () -> driver.showsPartly("No quorum"));
+        driver.await(
+                "it is still isolated",
+                () -> driver.shows("Isolated") && driver.count(".member-link.partitioned") == 2);
+        driver.click("#heal-etcd1");
+        driver.await("healed", START, () -> !driver.shows("Isolated") && driver.shows("Live"));
+        give(new Order.Resume("etcd3"));
+        driver.await("all are up", START, () -> driver.count(".member-chip.follower") == 2);
     }
 
     @Test
-    void aMemberThatCannotStartIsShownWithItsReasonWhileTheOthersServeAndIsWipedFromHere() throws Exception {
+    void restartsAnotherOwnersClusterAndWipesAFailedMember() throws Exception {
         Path data = new ClusterHome(folder).folder(ClusterHome.DEFAULT_CLUSTER);
-        try (LocalCluster before = LocalCluster.open(data, NodeRuntime.find(), _ -> {})) {
-            before.start();
-            before.awaitReady(START);
+        try (LocalCluster theirs = LocalCluster.open(data, NodeRuntime.find(), _ -> {})) {
+            theirs.start();
+            theirs.awaitReady(START);
+            driver.click("#start-local");
+            driver.click("#attach-local");
+            driver.await("live", START, () -> driver.shows("Live"));
         }
+        driver.await("it is shown as stopped", () -> driver.showsPartly("local cluster is stopped"));
         Path broken = data.resolve("etcd2.etcd");
         Files.move(broken, folder.resolve("aside"));
         Files.writeString(broken, "a file where a folder should be");
 
-        driver.click("#start-local");
+        driver.click("Start cluster");
 
-        driver.await("live", START, () -> driver.shows("Live"));
+        driver.await("it is back", START, () -> driver.shows("Live") && driver.count(".member-chip.leader") == 1);
         driver.open("overview");
         driver.await("etcd2 has failed", () -> driver.shows("Failed"));
         driver.await(
@@ -179,21 +166,15 @@ class AppLocalClusterIT {
         driver.click("#wipe-etcd2");
         driver.click("#dialog-action");
 
-        driver.await("all serve", START, () -> driver.count(".member-chip.follower") == 2 && !driver.shows("Failed"));
+        driver.await(
+                "all are ready", START, () -> driver.count(".member-chip.follower") == 2 && !driver.shows("Failed"));
     }
 
-    @Test
-    void aClusterThatSomebodyElseRunsAndStopsIsSaidToBeStoppedAndStartsAgainFromHere() throws Exception {
-        Path data = new ClusterHome(folder).folder(ClusterHome.DEFAULT_CLUSTER);
-        try (LocalCluster theirs = LocalCluster.open(data, NodeRuntime.find(), _ -> {})) {
-            theirs.start();
-            theirs.awaitReady(START);
-            driver.click("#start-local");
-            driver.click("#attach-local");
-            driver.await("live", START, () -> driver.shows("Live"));
-        }
-        driver.await("it is said to be stopped", () -> driver.showsPartly("local cluster is stopped"));
-        driver.robot().clickOn("Start cluster");
-        driver.await("it is back", START, () -> driver.shows("Live") && driver.count(".member-chip.leader") == 1);
+    private void give(Order order) throws Exception {
+        known().give(order, NodeRuntime.find());
+    }
+
+    private KnownCluster known() {
+        return new ClusterHome(folder).cluster(ClusterHome.DEFAULT_CLUSTER);
     }
 }

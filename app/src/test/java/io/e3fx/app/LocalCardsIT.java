@@ -123,8 +123,12 @@ class LocalCardsIT {
 
     private void choose(String member, String command) {
         driver.open("overview");
+        driver.await(
+                "the previous command is done",
+                START,
+                () -> !driver.workspace().members().isBusy());
         driver.click("#menu-" + member);
-        driver.robot().clickOn(command);
+        driver.click(command);
     }
 
     /** Empty while the cluster has no such member. */

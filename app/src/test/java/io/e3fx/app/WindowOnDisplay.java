@@ -92,10 +92,10 @@ class WindowOnDisplay {
     @Test
     void aKeyIsDraggedOntoADirectoryMovedThereAndTakenBack() throws Exception {
         drag(driver.label("key"), driver.label("/to"));
-        driver.await("it is there", () -> read("/to/key").contains("\"value\":\"the value\""));
-        driver.await("and only there", () -> read("/from/key").contains("\"errorCode\":100"));
+        driver.awaitCluster("it is there", () -> read("/to/key").contains("\"value\":\"the value\""));
+        driver.awaitCluster("and only there", () -> read("/from/key").contains("\"errorCode\":100"));
         driver.click("#toast-action");
-        driver.await("it is back", () -> read("/from/key").contains("\"value\":\"the value\""));
+        driver.awaitCluster("it is back", () -> read("/from/key").contains("\"value\":\"the value\""));
     }
 
     @Test
@@ -103,7 +103,7 @@ class WindowOnDisplay {
         driver.robot().press(KeyCode.CONTROL);
         drag(driver.label("key"), driver.label("/to"));
         driver.robot().release(KeyCode.CONTROL);
-        driver.await("it is there", () -> read("/to/key").contains("\"value\":\"the value\""));
+        driver.awaitCluster("it is there", () -> read("/to/key").contains("\"value\":\"the value\""));
         driver.await("it is told", () -> driver.isUsable("#toast-action"));
         assertThat(read("/from/key")).contains("\"value\":\"the value\"");
     }
@@ -114,7 +114,7 @@ class WindowOnDisplay {
         Label source = new Label("a file");
         driver.robot().interact(() -> showSource(source, file));
         drag(source, driver.label("/to"));
-        driver.await("it is a key", () -> read("/to/motd.txt").contains("\"value\":\"be kind\""));
+        driver.awaitCluster("it is a key", () -> read("/to/motd.txt").contains("\"value\":\"be kind\""));
     }
 
     @Test

@@ -94,11 +94,6 @@ public final class OneMember implements AutoCloseable {
         return new OneMember(ours(), folder, 0, FreePorts.next(), Optional.of(certificates));
     }
 
-    /** The real etcd at a port that somebody else had before. */
-    public static OneMember ofEtcdAt(Path folder, int clientPort) throws IOException {
-        return new OneMember(etcd(), folder, 0, clientPort);
-    }
-
     /** Ours, as it was packaged. */
     public static OneMember ofOurs(Path folder) throws IOException {
         return new OneMember(ours(), folder, 0);
@@ -114,16 +109,6 @@ public final class OneMember implements AutoCloseable {
     /** The same that tells clients another port of this machine than the one it listens on. */
     public static OneMember ofEtcd(Path folder, int advertisedPort) throws IOException {
         return new OneMember(etcd(), folder, advertisedPort);
-    }
-
-    /** The same with room for more keys. */
-    static OneMember ofOursWithHeap(Path folder, int heapMib, int advertisedPort) throws IOException {
-        return new OneMember(ours(heapMib), folder, advertisedPort);
-    }
-
-    /** The same that tells clients another port of this machine than the one it listens on. */
-    public static OneMember ofOurs(Path folder, int advertisedPort) throws IOException {
-        return new OneMember(ours(), folder, advertisedPort);
     }
 
     /** Starts a separate cluster with the same cluster and member IDs. */
@@ -189,14 +174,9 @@ public final class OneMember implements AutoCloseable {
         return List.of("etcd", "--enable-v2=true");
     }
 
-    /** With a heap as the launcher gives it. */
     private static List<String> ours() throws IOException {
-        return ours(384);
-    }
-
-    private static List<String> ours(int heapMib) throws IOException {
         try {
-            return NodeRuntime.find().command(List.of("-Xmx" + heapMib + "m"), List.of());
+            return NodeRuntime.find().command(List.of("-Xmx384m"), List.of());
         } catch (ClusterException e) {
             throw new IOException(e);
         }

@@ -8,15 +8,12 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.stream.Stream;
 import org.testfx.api.FxRobot;
 import org.testfx.util.WaitForAsyncUtils;
 
@@ -87,11 +84,6 @@ final class ProcessDriver extends Driver {
         }
     }
 
-    static boolean isCurlInstalled() {
-        return Stream.of(System.getenv().getOrDefault("PATH", "").split(java.io.File.pathSeparator))
-                .anyMatch(folder -> Files.isExecutable(Path.of(folder, "curl")));
-    }
-
     String get(String url) {
         return send(HttpRequest.newBuilder(URI.create(url)).build());
     }
@@ -102,10 +94,6 @@ final class ProcessDriver extends Driver {
                 .PUT(HttpRequest.BodyPublishers.ofString(
                         "value=" + java.net.URLEncoder.encode(value, StandardCharsets.UTF_8)))
                 .build());
-    }
-
-    String delete(String url) {
-        return send(HttpRequest.newBuilder(URI.create(url)).DELETE().build());
     }
 
     private String send(HttpRequest request) {

@@ -83,9 +83,9 @@
     <test.forks>3</test.forks>
     <!-- An order that starts the slowest classes early. -->
     <it.runOrder>alphabetical</it.runOrder>
-    <!-- Tags of process tests: which are run (all where empty), and which are not. -->
-    <it.groups/>
-    <it.excludedGroups>clients,long</it.excludedGroups>
+    <!-- Tags of tests: which are run (all where empty), and which are not. -->
+    <test.groups/>
+    <test.excludedGroups>clients,long</test.excludedGroups>
   </properties>
 
   <dependencyManagement>
@@ -193,6 +193,8 @@
           <version>${surefire.version}</version>
           <configuration>
             <useModulePath>false</useModulePath>
+            <groups>${test.groups}</groups>
+            <excludedGroups>${test.excludedGroups}</excludedGroups>
             <trimStackTrace>false</trimStackTrace>
             <argLine>${test.commonArgs} ${test.argLine}</argLine>
             <forkCount>${test.forks}</forkCount>
@@ -207,8 +209,8 @@
           <version>${surefire.version}</version>
           <configuration>
             <useModulePath>false</useModulePath>
-            <groups>${it.groups}</groups>
-            <excludedGroups>${it.excludedGroups}</excludedGroups>
+            <groups>${test.groups}</groups>
+            <excludedGroups>${test.excludedGroups}</excludedGroups>
             <trimStackTrace>false</trimStackTrace>
             <argLine>${test.commonArgs} ${test.argLine}</argLine>
             <forkCount>${test.forks}</forkCount>
@@ -270,7 +272,7 @@
       <id>ci</id>
       <properties>
         <lint.skip>false</lint.skip>
-        <it.excludedGroups>clients</it.excludedGroups>
+        <test.excludedGroups>clients</test.excludedGroups>
         <!-- All tests but those of the display must pass without one. -->
         <surefire.excludedEnvironmentVariables>DISPLAY</surefire.excludedEnvironmentVariables>
       </properties>
@@ -293,8 +295,8 @@
       <!-- Instead of the other tests: the slow ones with programs that people use with etcd. -->
       <id>clients</id>
       <properties>
-        <it.groups>clients</it.groups>
-        <it.excludedGroups/>
+        <test.groups>clients</test.groups>
+        <test.excludedGroups/>
       </properties>
       <build>
         <plugins>
@@ -310,18 +312,9 @@
       <!-- Instead of the other tests: those that take long, of clusters that grow, shrink, are killed and found again. -->
       <id>long</id>
       <properties>
-        <it.groups>long</it.groups>
-        <it.excludedGroups/>
+        <test.groups>long</test.groups>
+        <test.excludedGroups/>
       </properties>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-surefire-plugin</artifactId>
-            <configuration><skip>true</skip></configuration>
-          </plugin>
-        </plugins>
-      </build>
     </profile>
     <profile>
       <!-- Measurements instead of tests: docs/performance.md. -->

@@ -20,6 +20,7 @@ import javafx.scene.Node;
 import javafx.scene.control.Label;
 import javafx.scene.input.Clipboard;
 import javafx.scene.input.KeyCode;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Browsing earlier revisions and restoring deleted keys. A new cluster is at revision 1. */
@@ -173,6 +174,7 @@ class HistoryWindowTest extends KitWindow {
     }
 
     @Test
+    @Tag("long")
     void restoresALargeDeletionCompletely() {
         int count = 50_000;
         String keys = String.format(Locale.ENGLISH, "%,d", count);

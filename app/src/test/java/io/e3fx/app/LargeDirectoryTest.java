@@ -12,9 +12,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import javafx.scene.control.Label;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A directory of 12,000 keys. */
+@Tag("long")
 class LargeDirectoryTest extends KitWindow {
 
     private static final int KEYS = 12_000;

@@ -17,9 +17,11 @@ import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
 import javafx.collections.ObservableList;
 import javafx.scene.input.KeyCode;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Searches 1,000 directories that are not loaded, each with 1,000 v3 keys or 100 v2 keys. */
+@Tag("long")
 class LargeSearchTest extends KitWindow {
 
     private static final int DIRECTORIES = 1_000;

@@ -55,7 +55,7 @@ import org.testfx.framework.junit5.Start;
 
 /**
  * Makes a picture of each page, light and dark, as it is on the screen, and looks for what could not be read. Needs a
- * display, see docs/CONTRIBUTING.md; the cluster is a local one that the window starts.
+ * display, see docs/testing.md; the cluster is a local one that the window starts.
  */
 @ExtendWith(FxExtension.class)
 class Pictures {

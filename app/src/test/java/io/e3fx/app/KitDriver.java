@@ -8,7 +8,7 @@ import java.time.Duration;
 import java.util.concurrent.Callable;
 import org.testfx.api.FxRobot;
 
-/** Drives a window that runs on the test kit. Every input settles the app, and time passes only where the test says so. */
+/** Drives a window that runs on the test kit. Every input settles the app; only {@link #advance} and checks move the clock. */
 final class KitDriver extends Driver {
 
     /** Covers the app's debouncing, and one round of the member poll. */

@@ -159,6 +159,22 @@ public final class OneMember implements AutoCloseable {
         process = start();
     }
 
+    /** Kills the real etcd and starts it again with the same cluster ID and the data of a snapshot. */
+    void restore(Path snapshot) throws IOException, InterruptedException {
+        close();
+        Files.move(folder.resolve("data"), folder.resolve("data-before-restore"));
+        String peer = "http://127.0.0.1:" + peerPort;
+        var _ = Etcdctl.run(List.of(
+                "snapshot",
+                "restore",
+                snapshot.toString(),
+                "--name=one",
+                "--data-dir=" + folder.resolve("data"),
+                "--initial-cluster=one=" + peer,
+                "--initial-advertise-peer-urls=" + peer));
+        process = start();
+    }
+
     /** Kills it. */
     @Override
     public void close() {

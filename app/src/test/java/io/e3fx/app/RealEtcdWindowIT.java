@@ -7,8 +7,10 @@ import io.e3fx.app.members.MaintenanceTool;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.session.ClusterAccess;
 import io.e3fx.app.shell.Settings;
+import io.e3fx.launcher.client.Accounts;
 import io.e3fx.launcher.client.ApiVersion;
 import io.e3fx.launcher.client.Bytes;
+import io.e3fx.launcher.client.Credentials;
 import io.e3fx.launcher.client.Endpoint;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -27,6 +29,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.testfx.api.FxRobot;
@@ -34,9 +37,11 @@ import org.testfx.api.FxRobot;
 /** The window against real etcd: a smoke test, and what depends on its database file. Other scenarios use {@link KitWindow}. */
 @Tag("long")
 @ExtendWith(FxExtension.class)
+@EnabledIf("io.e3fx.app.OneMember#isEtcdInstalled")
 class RealEtcdWindowIT {
 
     private static final String VALUE = "x".repeat(2_100);
+    private static final String ROOT = "--user=root:r";
     private static final String ALARM = "NOSPACE alarm: writes are rejected";
 
     @TempDir
@@ -198,6 +203,56 @@ class RealEtcdWindowIT {
         assertThat(etcdctl("alarm", "list")).isBlank();
         etcdctl("put", "/new", "accepted");
         assertThat(etcdctl("get", "/kept", "--print-value-only")).isEqualToIgnoringNewLines("yes");
+    }
+
+    /** A restored etcd does not reject the old token: it waits for the Raft index in it. */
+    @Test
+    void reloadsARestoredClusterWithAuthAndOverwritesNothing() throws Exception {
+        member = OneMember.ofEtcdWithoutV2(home.resolve("member")).awaitServing();
+        Path snapshot = home.resolve("snapshot.db");
+        etcdctl(ROOT, "put", "/k", "in the snapshot");
+        etcdctl(ROOT, "user", "add", "root:r");
+        etcdctl(ROOT, "user", "grant-role", "root", "root");
+        etcdctl(ROOT, "auth", "enable");
+        etcdctl(ROOT, "snapshot", "save", snapshot.toString());
+        ClusterAccess access = ClusterAccess.of(Endpoint.parseList(member.url()))
+                .with(ApiVersion.V3)
+                .as(new Credentials("root", "r"), Accounts.UNKNOWN);
+        driver.robot().interact(() -> wiring.window().openRemote(access));
+        driver.requireLive(ApiVersion.V3);
+        driver.reveal("/k");
+        type("lost");
+        driver.click("#save");
+        type("draft");
+        etcdctl(ROOT, "put", "/later", "lost");
+        driver.await("revision 4", () -> driver.isInTree("/later"));
+
+        member.restore(snapshot);
+
+        driver.await("the notice", ProcessDriver.START, () -> driver.showsPartly("rolled back from revision 4 to 2"));
+        driver.await("reloaded", ProcessDriver.START, () -> driver.shows("Live") && driver.isInTree("/k"));
+        assertThat(driver.isInTree("/later")).isFalse();
+        // It gets revision 3, as the save before the restore did.
+        etcdctl(ROOT, "put", "/k", "theirs");
+        assertThat(FxExtension.onFx(() -> driver.workspace()
+                        .cluster()
+                        .changes()
+                        .journalProperty()
+                        .get()
+                        .nextUndo()))
+                .isEmpty();
+        driver.reveal("/k");
+        driver.await("the draft", () -> driver.isUsable("#save") && driver.showsPartly("Your draft is unchanged"));
+        driver.robot().interact(() -> driver.workspace().run(AppCommand.SAVE));
+        driver.await("the conflict", () -> driver.showsPartly("Not saved"));
+        assertThat(etcdctl(ROOT, "get", "/k")).contains("theirs");
+    }
+
+    private void type(String text) {
+        driver.await("it can be edited", () -> driver.isUsable("#edit"));
+        driver.robot().interact(() -> driver.workspace().run(AppCommand.EDIT));
+        driver.press(KeyCode.SHORTCUT, KeyCode.A);
+        driver.type(text);
     }
 
     /** Two such values overflow a page, so the transaction passes the quota check and exceeds the quota even when defragmented. */

@@ -8,10 +8,10 @@ import io.e3fx.launcher.client.Key;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import javafx.beans.property.SimpleObjectProperty;
+import javafx.geometry.Bounds;
 import javafx.geometry.VerticalDirection;
 import javafx.scene.Node;
 import javafx.scene.Scene;
@@ -83,10 +83,10 @@ class KeyTabsViewTest implements KeyTabsView.Host {
     @Test
     void theShownTabIsInSightAlsoAmongManyAndAllAreInAList(FxRobot robot) throws Exception {
         robot.interact(() -> IntStream.range(0, 20).forEach(number -> model.open(Key.of("/directory/key" + number))));
-        awaitInSight("/directory/key19");
+        assertInSight("/directory/key19");
         assertThat(view.lookup("#all-tabs").isVisible()).isTrue();
         robot.interact(() -> model.show(Key.of("/directory/key0")));
-        awaitInSight("/directory/key0");
+        assertInSight("/directory/key0");
         robot.clickOn("#all-tabs");
         robot.push(KeyCode.ESCAPE);
         robot.interact(() -> model.close(path -> !path.toString().endsWith("key3")));
@@ -96,12 +96,12 @@ class KeyTabsViewTest implements KeyTabsView.Host {
     @Test
     void theWheelGoesToOtherTabsAndStaysThere(FxRobot robot) throws Exception {
         robot.interact(() -> IntStream.range(0, 20).forEach(number -> model.open(Key.of("/directory/key" + number))));
-        awaitInSight("/directory/key19");
+        assertInSight("/directory/key19");
         robot.moveTo(title("key19")).scroll(100, VerticalDirection.UP);
-        awaitInSight("/directory/key0");
+        assertInSight("/directory/key0");
         robot.interact(view::requestLayout);
         WaitForAsyncUtils.waitForFxEvents();
-        awaitInSight("/directory/key0");
+        assertInSight("/directory/key0");
     }
 
     @Test
@@ -131,15 +131,12 @@ class KeyTabsViewTest implements KeyTabsView.Host {
     @Override
     public void focusContent() {}
 
-    private void awaitInSight(String path) throws Exception {
+    private void assertInSight(String path) {
         Node handle = handle(path);
-        WaitForAsyncUtils.waitFor(
-                10,
-                TimeUnit.SECONDS,
-                () -> FxExtension.onFx(() -> {
-                    double left = handle.localToScene(0, 0).getX();
-                    return left >= -1 && left + handle.getLayoutBounds().getWidth() <= 400;
-                }));
+        FxExtension.flush();
+        Bounds bounds = FxExtension.onFx(() -> handle.localToScene(handle.getLayoutBounds()));
+        assertThat(bounds.getMinX()).isGreaterThanOrEqualTo(-1);
+        assertThat(bounds.getMaxX()).isLessThanOrEqualTo(400);
     }
 
     private String shown() {

@@ -251,10 +251,14 @@ public final class VirtualScheduler implements Scheduler, AutoCloseable {
      * @return the activity count
      */
     private long awaitIdle() {
+        int ownCarriers = Thread.currentThread().isVirtual() ? 1 : 0;
         long deadlineNanos = System.nanoTime() + MAX_BUSY.toNanos();
         while (true) {
             long before = activity.get();
-            if (isIdle() && CARRIERS.getMountedVirtualThreadCount() == 0 && isIdle() && activity.get() == before) {
+            if (isIdle()
+                    && CARRIERS.getMountedVirtualThreadCount() <= ownCarriers
+                    && isIdle()
+                    && activity.get() == before) {
                 return before;
             }
             checkHang(deadlineNanos);

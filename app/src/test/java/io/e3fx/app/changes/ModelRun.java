@@ -49,6 +49,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 
 /** One seed of the model test: random operations and undos in a directory of its own. */
 final class ModelRun {
@@ -243,6 +244,9 @@ final class ModelRun {
                 journaled(user.session(), keys.keeper()).together(new TaskLabel(Activity.MOVE, operation.name()));
         Verdict verdict = execute(operation, together, revision);
         for (List<Edit> group : verdict.left()) {
+            if (needsForbiddenLease(group, user, revision)) {
+                continue;
+            }
             assertThat(group.stream().map(Edit::key))
                     .as("a group is left only because of a conflict")
                     .anyMatch(verdict.disturbed()::contains);
@@ -250,6 +254,21 @@ final class ModelRun {
         List<List<Edit>> groups = new ArrayList<>(verdict.applied());
         groups.addAll(verdict.preempted());
         recorded.put(together.number(), new Recorded(groups, revision));
+    }
+
+    /** Attaching a key to a lease requires write permission on all of its keys; etcd 3.4 does not check that in a transaction. */
+    private boolean needsForbiddenLease(List<Edit> group, User user, long sinceRevision) {
+        Set<Long> needed = group.stream()
+                .flatMap(edit -> edit.after().stream())
+                .map(Entry::lease)
+                .filter(lease -> lease != 0)
+                .collect(Collectors.toSet());
+        return !needed.isEmpty()
+                && LongStream.rangeClosed(sinceRevision, cluster.revision())
+                        .boxed()
+                        .flatMap(revision -> cluster.snapshot(root, revision).keys().entrySet().stream())
+                        .anyMatch(key -> needed.contains(key.getValue().lease())
+                                && !user.isPermitted().test(key.getKey()));
     }
 
     private void take(Direction direction) {

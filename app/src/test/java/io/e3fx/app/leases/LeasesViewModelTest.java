@@ -115,6 +115,8 @@ class LeasesViewModelTest {
     private void work() {
         while (!work.isEmpty()) {
             work.remove().run();
+            // A task that its own callback cancels interrupts this thread. An executor clears that too.
+            var _ = Thread.interrupted();
         }
     }
 }

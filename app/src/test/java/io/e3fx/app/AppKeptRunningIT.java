@@ -12,7 +12,6 @@ import io.e3fx.launcher.cluster.ClusterHome;
 import io.e3fx.launcher.cluster.ClusterSpec;
 import io.e3fx.launcher.cluster.ClusterStatus;
 import io.e3fx.launcher.cluster.KnownCluster;
-import io.e3fx.launcher.cluster.MemberState;
 import io.e3fx.testkit.DefaultPorts;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -97,8 +96,7 @@ class AppKeptRunningIT {
 
     private static List<Long> pids() throws Exception {
         return known.look().members().stream()
-                .flatMap(member -> member.state().process().stream())
-                .map(MemberState.Running::pid)
+                .flatMap(member -> member.state().processId().stream())
                 .toList();
     }
 

@@ -8,8 +8,8 @@ import io.e3fx.launcher.cluster.ClusterSpec;
 import io.e3fx.launcher.cluster.LogTail;
 import io.e3fx.launcher.cluster.MemberLayout;
 import io.e3fx.launcher.cluster.MemberLayout.Origin;
-import io.e3fx.launcher.cluster.NodeStatus;
 import io.e3fx.launcher.cluster.Order;
+import io.e3fx.launcher.cluster.ProcessState;
 import io.e3fx.launcher.experiment.Outcome;
 import io.e3fx.testkit.TestCluster;
 import io.e3fx.testkit.TestMember;
@@ -32,7 +32,7 @@ final class KitClusterControl implements ClusterControl {
     private final Path folder;
     private final TestCluster cluster;
     private final InstantSource clock;
-    private final Map<String, NodeStatus> statuses = new ConcurrentHashMap<>();
+    private final Map<String, ProcessState> statuses = new ConcurrentHashMap<>();
     private final Map<String, InjectedFault> faults = new ConcurrentHashMap<>();
     private volatile Consumer<ClusterEvent> events = _ -> {};
     private volatile CompletableFuture<Void> down = new CompletableFuture<>();
@@ -57,12 +57,10 @@ final class KitClusterControl implements ClusterControl {
         return new Outcome.Ready(cluster.endpoints(), Origin.STARTED);
     }
 
-    @Override
-    public Optional<String> start(String member) {
+    private void start(String member) {
         cluster.member(member).start();
-        statuses.put(member, new NodeStatus.Running(NO_PID));
+        statuses.put(member, new ProcessState.Running(NO_PID));
         events.accept(new ClusterEvent.Ready(member, cluster.member(member).endpoint()));
-        return Optional.empty();
     }
 
     @Override
@@ -75,23 +73,11 @@ final class KitClusterControl implements ClusterControl {
         throw new UnsupportedOperationException("needs processes");
     }
 
-    @Override
-    public void stop(String member) {
-        kill(member);
-    }
-
-    @Override
-    public void kill(String member) {
+    private void kill(String member) {
         cluster.member(member).kill();
         faults.remove(member);
-        statuses.put(member, new NodeStatus.Stopped());
+        statuses.put(member, new ProcessState.Stopped());
         events.accept(new ClusterEvent.Stopped(member));
-    }
-
-    @Override
-    public Optional<String> lead(String member) {
-        cluster.changeLeader(cluster.member(member));
-        return Optional.empty();
     }
 
     @Override
@@ -99,9 +85,12 @@ final class KitClusterControl implements ClusterControl {
         return Optional.empty();
     }
 
-    @Override
-    public Optional<String> carryOut(Order order) {
+    String carryOut(Order order) {
         switch (order) {
+            case Order.StartAfter(String member, Duration delay) when delay.isZero() -> start(member);
+            case Order.Stop(String member) -> kill(member);
+            case Order.Kill(String member) -> kill(member);
+            case Order.Lead(String member) -> cluster.changeLeader(cluster.member(member));
             case Order.Isolate(String member, Duration lasting) -> {
                 cluster.member(member).isolate();
                 faults.put(
@@ -119,17 +108,17 @@ final class KitClusterControl implements ClusterControl {
                 member.map(Set::of).orElseGet(faults::keySet).forEach(this::heal);
             case Order.Pause(String member) -> {
                 cluster.member(member).freeze();
-                statuses.put(member, new NodeStatus.Paused(NO_PID));
+                statuses.put(member, new ProcessState.Paused(NO_PID));
                 events.accept(new ClusterEvent.Paused(member));
             }
             case Order.Resume(String member) -> {
                 cluster.member(member).heal();
-                statuses.put(member, new NodeStatus.Running(NO_PID));
+                statuses.put(member, new ProcessState.Running(NO_PID));
                 events.accept(new ClusterEvent.Resumed(member));
             }
             default -> throw new UnsupportedOperationException(order.toString());
         }
-        return Optional.empty();
+        return "done";
     }
 
     private void heal(String member) {
@@ -148,6 +137,11 @@ final class KitClusterControl implements ClusterControl {
     @Override
     public void close() {
         stopAll();
+    }
+
+    @Override
+    public Optional<Order.Receiver> orders() {
+        return Optional.of(this::carryOut);
     }
 
     @Override
@@ -181,7 +175,7 @@ final class KitClusterControl implements ClusterControl {
     }
 
     @Override
-    public Optional<NodeStatus> status(String member) {
+    public Optional<ProcessState> status(String member) {
         return Optional.ofNullable(statuses.get(member));
     }
 

@@ -126,7 +126,7 @@ class LocalCardsIT {
         driver.await(
                 "the previous command is done",
                 START,
-                () -> !driver.workspace().members().isBusy());
+                () -> !driver.workspace().members().actions().isBusy());
         driver.click("#menu-" + member);
         driver.click(command);
     }

@@ -158,7 +158,8 @@ class LocalFaultsTest extends KitWindow {
             cluster.traffic()
                     .dropNextResponse(
                             request -> request.isWrite() && writes.incrementAndGet() == MANY_KEYS / 10,
-                            () -> control.kill(cluster.leader().orElseThrow().name()));
+                            () -> control.carryOut(new Order.Kill(
+                                    cluster.leader().orElseThrow().name())));
             driver.click("#dialog-action");
             driver.advance(Duration.ofSeconds(5));
             driver.expect("the leader is down", () -> driver.count(".member-chip.down") == 1);

@@ -141,9 +141,9 @@ class Pictures {
         writeFor(Duration.ofSeconds(35));
         String leader = FxExtension.onFx(
                 () -> members.clusterProperty().get().leader().orElseThrow().name());
-        driver.robot().interact(() -> members.kill(leader));
+        driver.robot().interact(() -> members.actions().carryOut(new Order.Kill(leader)));
         writeFor(Duration.ofSeconds(8));
-        driver.robot().interact(() -> members.start(leader));
+        driver.robot().interact(() -> members.actions().carryOut(new Order.StartAfter(leader, Duration.ZERO)));
         writeFor(Duration.ofSeconds(18));
         driver.await("it is back", START, () -> members.clusterProperty().get().upCount() == 3);
         picture("timeline");
@@ -515,6 +515,7 @@ class Pictures {
         driver.robot()
                 .interact(() -> driver.workspace()
                         .members()
+                        .actions()
                         .carryOut(new Order.Slow("etcd3", Duration.ofMillis(200), Duration.ofMinutes(1))));
         driver.await("the fault", START, () -> driver.isUsable("#heal-etcd3"));
         picture("fault");

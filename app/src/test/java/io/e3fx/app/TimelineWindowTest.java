@@ -55,7 +55,7 @@ class TimelineWindowTest extends KitWindow {
         String killed = view().leader().orElseThrow().name();
         driver.open("overview");
         long drawCount = FxExtension.onFx(chart::drawCount);
-        robot.interact(() -> driver.workspace().members().kill(killed));
+        robot.interact(() -> driver.workspace().members().actions().carryOut(new Order.Kill(killed)));
         driver.advance(Duration.ofSeconds(2));
         driver.expect(
                 "a successor",
@@ -77,14 +77,16 @@ class TimelineWindowTest extends KitWindow {
                         && readout().contains("Write latency"));
 
         // A failover may be too quick for a gap; a lost quorum is not.
-        robot.interact(
-                () -> driver.workspace().members().carryOut(new Order.Isolate(successor, Duration.ofMinutes(5))));
+        robot.interact(() ->
+                driver.workspace().members().actions().carryOut(new Order.Isolate(successor, Duration.ofMinutes(5))));
         driver.advance(Duration.ofSeconds(10));
         driver.expect(
                 "the fault and a gap",
                 () -> lists("Partition injected on " + successor) && lists("No writes for at least .* s"));
-        driver.expect("the command is done", () -> !driver.workspace().members().isBusy());
-        robot.interact(() -> driver.workspace().members().carryOut(new Order.Heal(Optional.empty())));
+        driver.expect(
+                "the command is done",
+                () -> !driver.workspace().members().actions().isBusy());
+        robot.interact(() -> driver.workspace().members().actions().carryOut(new Order.Heal(Optional.empty())));
         driver.advance(Duration.ofSeconds(5));
         driver.expect(
                 "the gap has ended",

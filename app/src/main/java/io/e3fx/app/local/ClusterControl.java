@@ -6,8 +6,8 @@ import io.e3fx.launcher.cluster.ClusterEvent;
 import io.e3fx.launcher.cluster.ClusterSpec;
 import io.e3fx.launcher.cluster.LogTail;
 import io.e3fx.launcher.cluster.MemberLayout;
-import io.e3fx.launcher.cluster.NodeStatus;
 import io.e3fx.launcher.cluster.Order;
+import io.e3fx.launcher.cluster.ProcessState;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -69,23 +69,11 @@ public interface ClusterControl {
     /** Says whether the members go on when this application ends; an answer is what went wrong. */
     Optional<String> stay(Staying staying);
 
-    /** Starts one member; an answer is what went wrong. */
-    Optional<String> start(String member);
-
-    /** Stops one member, and returns when its process is gone. */
-    void stop(String member);
-
-    /** Kills one member, and returns when its process is gone. */
-    void kill(String member);
-
-    /** Makes one member leader, and returns when it leads; an answer is what went wrong. */
-    Optional<String> lead(String member);
-
     /** The log of a member, running or not; absent when there is no such member. */
     Optional<LogTail> log(String member);
 
-    /** Does more to a member, or adds one, and waits for its end; an answer is what went wrong. */
-    Optional<String> carryOut(Order order);
+    /** Executes commands on members; absent unless the app owns the cluster. */
+    Optional<Order.Receiver> orders();
 
     /** Stops all members, even if they were to stay, and gives the cluster up. */
     void stopAll();
@@ -112,7 +100,7 @@ public interface ClusterControl {
     Optional<String> trouble();
 
     /** What a member's process does; absent if there is no such member here. Does not wait. */
-    Optional<NodeStatus> status(String member);
+    Optional<ProcessState> status(String member);
 
     /** The injected faults of the members that run, whoever injected them. */
     List<InjectedFault> faults();

@@ -3,7 +3,7 @@ package io.e3fx.app.local;
 import io.e3fx.app.fx.Texts;
 import io.e3fx.launcher.cluster.ClusterException;
 import io.e3fx.launcher.cluster.MemberLayout;
-import io.e3fx.launcher.cluster.NodeStatus;
+import io.e3fx.launcher.cluster.ProcessState;
 import io.e3fx.launcher.cluster.Quorum;
 import io.e3fx.launcher.cluster.Refusal;
 import java.util.Optional;
@@ -25,7 +25,7 @@ public record ClusterTexts(Texts texts) {
     }
 
     /** Why a member's process ended by itself or could not be started; absent when it was killed. */
-    Optional<String> sentence(MemberLayout member, NodeStatus.Failed failed) {
+    Optional<String> sentence(MemberLayout member, ProcessState.Failed failed) {
         if (failed.obstacle().isPresent()) {
             return Optional.of(texts.get(
                     "local.notStarted",

@@ -14,8 +14,8 @@ import io.e3fx.launcher.cluster.LogTail;
 import io.e3fx.launcher.cluster.MemberAdmin;
 import io.e3fx.launcher.cluster.MemberLayout;
 import io.e3fx.launcher.cluster.NodeRuntime;
-import io.e3fx.launcher.cluster.NodeStatus;
 import io.e3fx.launcher.cluster.Order;
+import io.e3fx.launcher.cluster.ProcessState;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -120,28 +120,6 @@ public final class LocalClusterControl implements ClusterControl, AutoCloseable 
     }
 
     @Override
-    public Optional<String> start(String member) {
-        return ifOpen(open -> open.start(member));
-    }
-
-    @Override
-    public void stop(String member) {
-        var _ = ifOpen(open -> open.stop(member));
-    }
-
-    @Override
-    public void kill(String member) {
-        var _ = ifOpen(open -> open.kill(member));
-    }
-
-    @Override
-    public Optional<String> lead(String member) {
-        return having(member)
-                .flatMap(_ -> ifOpen(open ->
-                        new KnownCluster(folder).makeLeader(open.layout().member(member))));
-    }
-
-    @Override
     public Optional<LogTail> log(String member) {
         try {
             return new KnownCluster(folder).look().member(member).map(seen -> new LogTail(seen.member()));
@@ -151,8 +129,8 @@ public final class LocalClusterControl implements ClusterControl, AutoCloseable 
     }
 
     @Override
-    public Optional<String> carryOut(Order order) {
-        return ifOpen(open -> open.carryOut(order));
+    public Optional<Order.Receiver> orders() {
+        return current().map(LocalCluster::orders);
     }
 
     @Override
@@ -187,7 +165,7 @@ public final class LocalClusterControl implements ClusterControl, AutoCloseable 
     }
 
     @Override
-    public Optional<NodeStatus> status(String member) {
+    public Optional<ProcessState> status(String member) {
         return having(member).map(running -> running.status(member));
     }
 
@@ -198,7 +176,7 @@ public final class LocalClusterControl implements ClusterControl, AutoCloseable 
     }
 
     private Optional<String> failure(LocalCluster running, MemberLayout member) {
-        return running.status(member.name()) instanceof NodeStatus.Failed failed
+        return running.status(member.name()) instanceof ProcessState.Failed failed
                 ? texts.sentence(member, failed)
                 : Optional.empty();
     }
@@ -228,7 +206,7 @@ public final class LocalClusterControl implements ClusterControl, AutoCloseable 
             for (MemberLayout member :
                     current().map(running -> running.layout().members()).orElse(List.of())) {
                 if (status(member.name())
-                        .filter(NodeStatus.Running.class::isInstance)
+                        .filter(ProcessState.Running.class::isInstance)
                         .isPresent()) {
                     new MemberAdmin(member, FAULT_LIMITS)
                             .faults().stream()

@@ -92,7 +92,7 @@ public final class LocalClusters implements AutoCloseable {
     private LocalViewModel open(String name) {
         ClusterControl control = controls.apply(home.folder(name));
         opened.add(control);
-        LocalViewModel model = new LocalViewModel(control, background);
+        LocalViewModel model = new LocalViewModel(control, texts, background);
         models.put(name, model);
         listeners.forEach(listener -> listener.accept(model));
         return model;

@@ -4,21 +4,21 @@ import io.e3fx.app.experiments.ExperimentsViewModel;
 import io.e3fx.app.fx.Background;
 import io.e3fx.app.fx.FxBatch;
 import io.e3fx.app.members.InjectedFault;
+import io.e3fx.app.members.MemberActions;
 import io.e3fx.launcher.client.Endpoint;
 import io.e3fx.launcher.cluster.ClusterEvent;
 import io.e3fx.launcher.cluster.ClusterHome;
 import io.e3fx.launcher.cluster.ClusterSpec;
 import io.e3fx.launcher.cluster.LogTail;
 import io.e3fx.launcher.cluster.MemberLayout;
-import io.e3fx.launcher.cluster.NodeStatus;
 import io.e3fx.launcher.cluster.Order;
+import io.e3fx.launcher.cluster.ProcessState;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import javafx.beans.property.ReadOnlyBooleanProperty;
 import javafx.beans.property.ReadOnlyBooleanWrapper;
@@ -28,7 +28,7 @@ import javafx.beans.value.ObservableValue;
 import javafx.util.Subscription;
 
 /** The local cluster: starts it with one click, tells each step, stops it. Confined to the FX thread. */
-public final class LocalViewModel implements AutoCloseable {
+public final class LocalViewModel implements MemberActions, AutoCloseable {
 
     /** What the cluster is doing. */
     public enum Phase {
@@ -47,6 +47,7 @@ public final class LocalViewModel implements AutoCloseable {
     public record Failure(String sentence, List<Endpoint> running) {}
 
     private final ClusterControl control;
+    private final ClusterTexts texts;
     private final Background background;
     private final ExperimentsViewModel experiments;
     private final FxBatch<ClusterEvent> events;
@@ -67,8 +68,9 @@ public final class LocalViewModel implements AutoCloseable {
     private boolean isClosed;
 
     /** A local cluster that is not started. */
-    public LocalViewModel(ClusterControl control, Background background) {
+    public LocalViewModel(ClusterControl control, ClusterTexts texts, Background background) {
         this.control = control;
+        this.texts = texts;
         this.background = background;
         this.faults = new LocalFaults(control::faults, background, background.scheduler());
         this.experiments = new ExperimentsViewModel(control.folder(), background);
@@ -175,6 +177,7 @@ public final class LocalViewModel implements AutoCloseable {
     }
 
     /** Gives the start up, which leaves members that ran before, or forgets why it failed, or stops the running cluster. */
+    @Override
     public void stop() {
         if (phase.get() == Phase.STOPPED) {
             failure.set(Optional.empty());
@@ -204,6 +207,7 @@ public final class LocalViewModel implements AutoCloseable {
      * Whether no member runs, whoever started them, as of the last look; each call has another look taken, so it is to be
      * asked again. Does not wait.
      */
+    @Override
     public boolean standsStill() {
         if (phase.get() != Phase.STOPPED) {
             return false;
@@ -222,79 +226,63 @@ public final class LocalViewModel implements AutoCloseable {
         experiments.cancel();
     }
 
-    /** What the process of that member does; absent if it is none of this cluster. */
-    public Optional<NodeStatus> status(String member) {
-        return control.status(member);
+    @Override
+    public Optional<ProcessState> process(String member) {
+        return control.status(member)
+                .map(state -> stopping.contains(member) && state.processId().isPresent()
+                        ? new ProcessState.Stopping(state.processId().get())
+                        : state);
     }
 
-    /** Why that member's process ended by itself or could not be started, and its log. */
+    @Override
     public Optional<String> failure(String member) {
         return control.failure(member);
     }
 
-    /** Whether the member was asked to stop and is not gone yet. */
-    public boolean isStopping(String member) {
-        return stopping.contains(member);
-    }
-
-    /** The injected faults that were last seen. Poll it: a call may start a refresh. */
+    @Override
     public List<InjectedFault> faults() {
         return phase.get() == Phase.RUNNING ? faults.current() : List.of();
     }
 
-    /** Starts one member. */
-    public void startMember(String member) {
-        background.run(() -> control.start(member), this::say);
-    }
-
-    /** Makes a member leader. */
-    public void lead(String member) {
-        order(() -> control.lead(member));
-    }
-
-    /** Does more to a member, or adds one. */
-    public void carryOut(Order order) {
-        order(() -> control.carryOut(order));
-    }
-
-    /** Whether an order is still being carried out. */
+    @Override
     public boolean isBusy() {
         return orders > 0;
+    }
+
+    @Override
+    public void carryOut(Order order) {
+        if (order instanceof Order.Stop(String member)) {
+            terminate(member, order);
+        } else if (order instanceof Order.Kill(String member)) {
+            terminate(member, order);
+        } else if (order instanceof Order.StartAfter) {
+            // A failed start is reported by a cluster event.
+            failure.set(Optional.empty());
+            submit(order, _ -> {});
+        } else {
+            // Cleared first, so that a repeated error is shown again.
+            failure.set(Optional.empty());
+            orders++;
+            submit(order, problem -> {
+                orders--;
+                say(problem);
+            });
+        }
+    }
+
+    private void terminate(String member, Order order) {
+        stopping.add(member);
+        submit(order, _ -> stopping.remove(member));
+    }
+
+    private void submit(Order order, Consumer<Optional<String>> done) {
+        ClusterChange<Order.Receiver> change = receiver -> receiver.carryOut(order);
+        background.run(() -> control.orders().flatMap(receiver -> change.attempt(receiver, texts)), done);
     }
 
     /** The log of a member; absent when there is no such member. Waits; not for the FX thread. */
     Optional<LogTail> log(String member) {
         return control.log(member);
-    }
-
-    /** A refusal is told each time, the same one as before too. */
-    private void order(Supplier<Optional<String>> order) {
-        failure.set(Optional.empty());
-        orders++;
-        background.run(order, problem -> {
-            orders--;
-            say(problem);
-        });
-    }
-
-    /** Stops one member. */
-    public void stopMember(String member) {
-        end(member, () -> control.stop(member));
-    }
-
-    /** Kills one member. */
-    public void killMember(String member) {
-        end(member, () -> control.kill(member));
-    }
-
-    private void end(String member, Runnable action) {
-        stopping.add(member);
-        background.run(
-                () -> {
-                    action.run();
-                    return member;
-                },
-                stopping::remove);
     }
 
     private void say(Optional<String> problem) {

@@ -1,6 +1,7 @@
 package io.e3fx.app.members;
 
 import io.e3fx.launcher.cluster.Order;
+import io.e3fx.launcher.cluster.ProcessState;
 import java.util.List;
 import java.util.Optional;
 
@@ -8,67 +9,40 @@ import java.util.Optional;
 public interface MemberActions {
 
     /** What the process of that member does; absent if it is not on this machine. */
-    Optional<ProcessState> process(String name);
+    Optional<ProcessState> process(String member);
 
     /** Why that member's process ended by itself or could not be started, and its log; absent when it did not. */
-    Optional<String> failure(String name);
+    Optional<String> failure(String member);
 
     /** The injected faults that were last seen on the local members. Poll it: a call may start a refresh. */
     default List<InjectedFault> faults() {
         return List.of();
     }
 
-    /** Starts the member. */
-    void start(String name);
-
-    /** Stops the member and lets it finish. */
-    void stop(String name);
-
-    /** Ends the member at once, as a power cut would. */
-    void kill(String name);
-
-    /** Makes the member leader; what goes wrong is said. */
-    void lead(String name);
-
-    /** Does more to a member, or adds one; what goes wrong is said. */
+    /** Executes a command in the background, and shows the error if it fails. */
     void carryOut(Order order);
 
     /** Whether an order is still being carried out; to be asked again while it matters. */
     boolean isBusy();
 
     /** Stops all members. */
-    void stopAll();
+    void stop();
 
     /** Whether all members are on this machine and none runs, as far as is known; to be asked again while it matters. */
-    boolean isStopped();
-
-    /** Starts all members. */
-    void startAll();
+    boolean standsStill();
 
     /** A cluster that is somewhere else. */
     static MemberActions none() {
         return new MemberActions() {
             @Override
-            public Optional<ProcessState> process(String name) {
+            public Optional<ProcessState> process(String member) {
                 return Optional.empty();
             }
 
             @Override
-            public Optional<String> failure(String name) {
+            public Optional<String> failure(String member) {
                 return Optional.empty();
             }
-
-            @Override
-            public void start(String name) {}
-
-            @Override
-            public void stop(String name) {}
-
-            @Override
-            public void kill(String name) {}
-
-            @Override
-            public void lead(String name) {}
 
             @Override
             public void carryOut(Order order) {}
@@ -79,15 +53,12 @@ public interface MemberActions {
             }
 
             @Override
-            public void stopAll() {}
+            public void stop() {}
 
             @Override
-            public boolean isStopped() {
+            public boolean standsStill() {
                 return false;
             }
-
-            @Override
-            public void startAll() {}
         };
     }
 }

@@ -10,7 +10,6 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
 import javafx.geometry.Pos;
@@ -51,13 +50,8 @@ final class MemberCardView extends VBox {
     private final Label etcdIndex = Nodes.label(NOTHING, "stat-value");
     private final Label latency = Nodes.label(NOTHING, "stat-value");
 
-    MemberCardView(
-            String memberName,
-            MembersViewModel model,
-            MemberMenu menu,
-            Consumer<String> copyUrl,
-            Texts texts,
-            InstantSource clock) {
+    MemberCardView(String memberName, MemberMenu menu, Consumer<String> copyUrl, Texts texts, InstantSource clock) {
+
         this.memberName = memberName;
         this.menu = menu;
         this.texts = texts;
@@ -71,15 +65,15 @@ final class MemberCardView extends VBox {
         start = Nodes.iconButton(
                 Icon.START,
                 texts.get("member.start", memberName),
-                () -> model.start(memberName),
+                () -> menu.run(MemberCommand.START),
                 Styles.SMALL,
                 Styles.SUCCESS);
         stop = Nodes.iconButton(
-                Icon.STOP, texts.get("member.stop", memberName), () -> model.stop(memberName), Styles.SMALL);
+                Icon.STOP, texts.get("member.stop", memberName), () -> menu.run(MemberCommand.STOP), Styles.SMALL);
         kill = Nodes.iconButton(
                 Icon.KILL,
                 texts.get("member.kill", memberName),
-                () -> model.kill(memberName),
+                () -> menu.run(MemberCommand.KILL),
                 Styles.SMALL,
                 Styles.DANGER);
         wipe = Nodes.button(
@@ -119,10 +113,10 @@ final class MemberCardView extends VBox {
                 stat("member.latency", latency));
         stats.getStyleClass().add("member-stats");
         faults = new FaultBadge(
-                member -> {
+                _ -> {
                     // The Heal button disappears, and the focus would move to the next member's Stop button.
                     menu.requestFocus();
-                    model.heal(member);
+                    menu.run(MemberCommand.HEAL);
                 },
                 texts);
         getChildren().addAll(head, stats, failure, wipe, faults);
@@ -155,20 +149,16 @@ final class MemberCardView extends VBox {
     }
 
     private void showButtons(MembersViewModel.Card card) {
-        Optional<ProcessState> process = card.process();
-        boolean isLocal = process.isPresent();
-        boolean runs = process.filter(
-                        List.of(ProcessState.RUNNING, ProcessState.STARTING, ProcessState.PAUSED)::contains)
-                .isPresent();
-        boolean isStopped = process.filter(List.of(ProcessState.STOPPED, ProcessState.FAILED)::contains)
-                .isPresent();
+        boolean isLocal = card.process().isPresent();
+        List<MemberCommand> possible =
+                MemberCommand.possible(card.process(), card.member().standing());
         Nodes.show(menu, isLocal);
-        menu.show(MemberCommand.possible(process, card.member().standing()));
+        menu.show(possible);
         // Each button keeps its place, so that none appears under the pointer that has just clicked another.
         List.of(start, stop, kill).forEach(button -> Nodes.show(button, isLocal));
-        enable(start, isStopped);
-        enable(stop, runs);
-        enable(kill, runs);
+        enable(start, possible.contains(MemberCommand.START));
+        enable(stop, possible.contains(MemberCommand.STOP));
+        enable(kill, possible.contains(MemberCommand.KILL));
         enable(wipe, card.failure().isPresent());
         Nodes.show(wipe, card.failure().isPresent());
     }

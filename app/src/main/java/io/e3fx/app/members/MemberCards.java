@@ -47,12 +47,12 @@ public final class MemberCards extends VBox implements AutoCloseable {
         this.texts = texts;
         this.clock = clock;
         orders = new MemberOrders(model, showLog, texts);
-        cards = new TopologyPane(this::card, model::heal, texts);
+        cards = new TopologyPane(this::card, orders::heal, texts);
         getStyleClass().add("members");
         add = Nodes.button(
                 Icon.ADD, texts.get("members.add"), () -> orders.add(getScene().getWindow()), Styles.SMALL);
         add.setId("add-member");
-        stopAll = Nodes.button(Icon.STOP, texts.get("members.stopAll"), model::stopAll, Styles.SMALL);
+        stopAll = Nodes.button(Icon.STOP, texts.get("members.stopAll"), orders::stopAll, Styles.SMALL);
         stopAll.setId("stop-all");
         HBox title = new HBox(
                 Nodes.label(texts.get("members.title"), "section-title"), Nodes.spacer(), maintenance, add, stopAll);
@@ -90,13 +90,13 @@ public final class MemberCards extends VBox implements AutoCloseable {
         cards.show(model.cardsProperty().get(), model.faultsProperty().get(), clock.instant());
         Nodes.show(stopAll, model.isLocal());
         Nodes.show(add, model.isLocal());
-        add.setDisable(model.isBusy());
-        add.setText(texts.get(model.isBusy() ? "members.busy" : "members.add"));
+        add.setDisable(model.actions().isBusy());
+        add.setText(texts.get(model.actions().isBusy() ? "members.busy" : "members.add"));
     }
 
     private MemberCardView card(String name) {
         MemberMenu menu = new MemberMenu(
                 name, command -> orders.give(command, name, getScene().getWindow()), texts);
-        return new MemberCardView(name, model, menu, copyUrl, texts, clock);
+        return new MemberCardView(name, menu, copyUrl, texts, clock);
     }
 }

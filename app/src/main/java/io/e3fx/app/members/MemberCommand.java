@@ -1,6 +1,7 @@
 package io.e3fx.app.members;
 
 import io.e3fx.app.session.MemberView;
+import io.e3fx.launcher.cluster.ProcessState;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -32,14 +33,14 @@ enum MemberCommand {
             return List.of();
         }
         List<MemberCommand> now = switch (process.get()) {
-            case STOPPED, FAILED -> List.of(START);
-            case STARTING -> List.of(STOP, KILL);
-            case RUNNING ->
+            case ProcessState.Stopped _, ProcessState.Failed _ -> List.of(START);
+            case ProcessState.Starting _ -> List.of(STOP, KILL);
+            case ProcessState.Running _ ->
                 standing == MemberView.Standing.FOLLOWER
                         ? List.of(LEAD, STOP, KILL, PAUSE, ISOLATE, SLOW, HEAL)
                         : List.of(STOP, KILL, PAUSE, ISOLATE, SLOW, HEAL);
-            case PAUSED -> List.of(RESUME, STOP, KILL);
-            case STOPPING -> List.of();
+            case ProcessState.Paused _ -> List.of(RESUME, STOP, KILL);
+            case ProcessState.Stopping _ -> List.of();
         };
         return Stream.concat(now.stream(), ALWAYS.stream()).toList();
     }

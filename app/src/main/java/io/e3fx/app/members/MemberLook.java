@@ -4,6 +4,7 @@ import io.e3fx.app.fx.Nodes;
 import io.e3fx.app.fx.Texts;
 import io.e3fx.app.session.MemberView;
 import io.e3fx.icons.Icon;
+import io.e3fx.launcher.cluster.ProcessState;
 import io.e3fx.text.Durations;
 import java.time.Duration;
 import java.time.Instant;
@@ -16,13 +17,13 @@ record MemberLook(Icon icon, String word, String styleClass) {
     private static final List<String> STYLE_CLASSES = List.of("leader", "follower", "down", "starting", "leaderless");
 
     static MemberLook of(MembersViewModel.Card card, Texts texts, Instant now) {
-        if (card.isProcess(ProcessState.STOPPING)) {
+        if (card.isProcess(ProcessState.Stopping.class)) {
             return new MemberLook(Icon.STARTING, texts.get("role.stopping"), "starting");
         }
         if (card.isStarting()) {
             return new MemberLook(Icon.STARTING, texts.get("role.starting"), "starting");
         }
-        if (card.isProcess(ProcessState.PAUSED)) {
+        if (card.isProcess(ProcessState.Paused.class)) {
             return new MemberLook(Icon.STALE, texts.get("role.paused"), "down");
         }
         if (card.failure().isPresent()) {
@@ -49,7 +50,9 @@ record MemberLook(Icon icon, String word, String styleClass) {
     private static MemberLook down(MembersViewModel.Card card, Texts texts, Instant now) {
         return new MemberLook(
                 Icon.DOWN,
-                card.isProcess(ProcessState.RUNNING) ? texts.get("role.silent") : downWord(card.member(), texts, now),
+                card.isProcess(ProcessState.Running.class)
+                        ? texts.get("role.silent")
+                        : downWord(card.member(), texts, now),
                 "down");
     }
 

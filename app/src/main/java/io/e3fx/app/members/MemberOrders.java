@@ -34,15 +34,16 @@ final class MemberOrders {
 
     void give(MemberCommand command, String member, Window window) {
         switch (command) {
-            case START -> model.start(member);
-            case LEAD -> model.lead(member);
-            case STOP -> model.stop(member);
-            case KILL -> model.kill(member);
-            case PAUSE -> model.carryOut(new Order.Pause(member));
-            case RESUME -> model.carryOut(new Order.Resume(member));
-            case ISOLATE -> model.carryOut(new Order.Isolate(member, FAULT));
-            case SLOW -> model.carryOut(new Order.Slow(member, DELAY, FAULT));
-            case HEAL -> model.heal(member);
+            // Unlike Order.Start, this does not wait until the member is ready: its card shows the progress.
+            case START -> send(new Order.StartAfter(member, Duration.ZERO));
+            case LEAD -> model.actions().process(member).ifPresent(_ -> send(new Order.Lead(member)));
+            case STOP -> send(new Order.Stop(member));
+            case KILL -> send(new Order.Kill(member));
+            case PAUSE -> send(new Order.Pause(member));
+            case RESUME -> send(new Order.Resume(member));
+            case ISOLATE -> send(new Order.Isolate(member, FAULT));
+            case SLOW -> send(new Order.Slow(member, DELAY, FAULT));
+            case HEAL -> heal(member);
             case LOG -> showLog.accept(member);
             case WIPE ->
                 ask(
@@ -68,6 +69,20 @@ final class MemberOrders {
                 new Order.Add(Optional.empty()));
     }
 
+    void heal(String member) {
+        send(new Order.Heal(Optional.of(member)));
+    }
+
+    void stopAll() {
+        model.actions().stop();
+        model.refresh();
+    }
+
+    private void send(Order order) {
+        model.actions().carryOut(order);
+        model.refresh();
+    }
+
     private int size() {
         return model.clusterProperty().get().members().size();
     }
@@ -89,7 +104,7 @@ final class MemberOrders {
     private void ask(Window window, SureDialog.Question question, Order order) {
         new SureDialog(window, question, texts, done -> {
                     done.accept(Optional.empty());
-                    model.carryOut(order);
+                    send(order);
                 })
                 .show();
     }

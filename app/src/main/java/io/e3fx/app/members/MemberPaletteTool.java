@@ -36,7 +36,7 @@ public final class MemberPaletteTool implements Tool {
         commands.offer(() -> members.cardsProperty().get().stream()
                 .flatMap(card -> actions(card, orders))
                 .toList());
-        commands.offer(() -> members.isLocal() && !members.isBusy()
+        commands.offer(() -> members.isLocal() && !members.actions().isBusy()
                 ? List.of(new PaletteAction(
                         page.text("palette.member"),
                         page.text("palette.addMember"),

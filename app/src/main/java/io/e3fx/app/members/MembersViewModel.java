@@ -2,7 +2,7 @@ package io.e3fx.app.members;
 
 import io.e3fx.app.session.ClusterView;
 import io.e3fx.app.session.MemberView;
-import io.e3fx.launcher.cluster.Order;
+import io.e3fx.launcher.cluster.ProcessState;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -21,13 +21,13 @@ public final class MembersViewModel {
     public record Card(MemberView member, Optional<ProcessState> process, Optional<String> failure) {
 
         /** Whether its process on this machine does this. */
-        public boolean isProcess(ProcessState state) {
-            return process.filter(state::equals).isPresent();
+        public boolean isProcess(Class<? extends ProcessState> state) {
+            return process.filter(state::isInstance).isPresent();
         }
 
         /** Whether it is on its way up: started here, but not yet answering. */
         public boolean isStarting() {
-            return !member.standing().isUp() && isProcess(ProcessState.STARTING);
+            return !member.standing().isUp() && isProcess(ProcessState.Starting.class);
         }
     }
 
@@ -40,6 +40,10 @@ public final class MembersViewModel {
     /** Members on which these actions are possible. */
     public MembersViewModel(MemberActions actions) {
         this.actions = actions;
+    }
+
+    public MemberActions actions() {
+        return actions;
     }
 
     /** The last round of questions. */
@@ -79,50 +83,5 @@ public final class MembersViewModel {
     /** Looks at the processes again. */
     public void refresh() {
         accept(List.of(cluster.get()));
-    }
-
-    /** Starts a member on this machine. */
-    public void start(String name) {
-        actions.start(name);
-        refresh();
-    }
-
-    /** Stops a member on this machine. */
-    public void stop(String name) {
-        actions.stop(name);
-        refresh();
-    }
-
-    /** Kills a member on this machine. */
-    public void kill(String name) {
-        actions.kill(name);
-        refresh();
-    }
-
-    /** Makes a member on this machine the leader. */
-    public void lead(String name) {
-        actions.lead(name);
-    }
-
-    /** Whether an order that was given is still being carried out. */
-    public boolean isBusy() {
-        return actions.isBusy();
-    }
-
-    /** Does more to a member on this machine, or adds one. */
-    public void carryOut(Order order) {
-        actions.carryOut(order);
-        refresh();
-    }
-
-    /** Ends the injected faults of a local member. */
-    public void heal(String name) {
-        carryOut(new Order.Heal(Optional.of(name)));
-    }
-
-    /** Stops all members on this machine. */
-    public void stopAll() {
-        actions.stopAll();
-        refresh();
     }
 }

@@ -3,6 +3,7 @@ package io.e3fx.app.session;
 import io.e3fx.launcher.client.ClusterClient;
 import io.e3fx.launcher.client.Endpoint;
 import io.e3fx.launcher.client.Member;
+import io.e3fx.launcher.client.MemberPoller;
 import java.util.List;
 import java.util.Optional;
 
@@ -16,7 +17,7 @@ final class AdvertisedUrls {
         this.entered = access.endpoints().getFirst();
         // The check reads no keys, so it leaves the search for twins to the session.
         this.locator = new MemberLocator(
-                access, MemberLocator.Prober.of(client, access.scheduler()), (_, _) -> TwinCheck.Verdict.PLAUSIBLE);
+                access, new MemberPoller(client, access.scheduler())::poll, (_, _) -> TwinCheck.Verdict.PLAUSIBLE);
     }
 
     /**

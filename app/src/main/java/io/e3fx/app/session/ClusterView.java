@@ -2,6 +2,7 @@ package io.e3fx.app.session;
 
 import io.e3fx.app.session.MemberView.Standing;
 import io.e3fx.launcher.client.Endpoint;
+import io.e3fx.launcher.client.MemberPoller;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -20,7 +21,7 @@ public record ClusterView(List<MemberView> members, Optional<Problem> problem) {
     public static final ClusterView NOTHING = new ClusterView(List.of(), Optional.empty());
 
     public ClusterView {
-        Optional<MemberView> leader = leader(members);
+        Optional<MemberView> leader = MemberPoller.leader(members);
         members = members.stream()
                 .map(member -> isCutOff(member, leader) ? member.with(Standing.ISOLATED) : member)
                 .sorted(Comparator.comparing(MemberView::name).thenComparing(MemberView::id))
@@ -29,7 +30,7 @@ public record ClusterView(List<MemberView> members, Optional<Problem> problem) {
 
     /** The member that says it leads, in the highest term when several do. */
     public Optional<MemberView> leader() {
-        return leader(members);
+        return MemberPoller.leader(members);
     }
 
     /** The {@link #leader}, or else the member that its followers name although it cannot be reached from here. */
@@ -42,12 +43,6 @@ public record ClusterView(List<MemberView> members, Optional<Problem> problem) {
     /** Whether a member may be running although it does not respond here. */
     public boolean hasUnreachable() {
         return members.stream().anyMatch(member -> member.standing() == Standing.UNREACHABLE);
-    }
-
-    private static Optional<MemberView> leader(List<MemberView> members) {
-        return members.stream()
-                .filter(member -> member.standing() == Standing.LEADER)
-                .max(Comparator.comparingLong(member -> member.raftTerm().orElse(0)));
     }
 
     /** Whether a member knows no leader while there is one, or is in the term of an older one. */

@@ -1,16 +1,10 @@
 package io.e3fx.app.session;
 
-import io.e3fx.launcher.client.ClusterClient;
 import io.e3fx.launcher.client.Endpoint;
-import io.e3fx.launcher.client.EtcdException;
 import io.e3fx.launcher.client.FanOut;
 import io.e3fx.launcher.client.Member;
-import io.e3fx.launcher.client.MemberStats;
-import io.e3fx.launcher.client.Reply;
+import io.e3fx.launcher.client.MemberPoller.Response;
 import java.net.URI;
-import java.time.Duration;
-import java.time.Instant;
-import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -41,36 +35,6 @@ final class MemberLocator {
     /** A gRPC proxy lists itself with this ID, and responds with that of a member behind it. */
     private static final String PROXY_ID = "0";
 
-    /** A response to a status request. */
-    record Response(Reply<MemberStats> stats, Duration latency) {
-
-        String memberId() {
-            return stats.value().id();
-        }
-    }
-
-    /** Requests the status at an address. Thread-safe. */
-    @FunctionalInterface
-    interface Prober {
-
-        /** Absent if no member of the cluster responds. */
-        Optional<Response> probe(Endpoint address) throws InterruptedException;
-
-        /** Probes through the connections of this client. */
-        static Prober of(ClusterClient client, InstantSource clock) {
-            return address -> {
-                try {
-                    Instant start = clock.instant();
-                    // A learner serves Status, but not MemberList.
-                    Reply<MemberStats> stats = client.via(address).stats();
-                    return Optional.of(new Response(stats, Duration.between(start, clock.instant())));
-                } catch (EtcdException _) {
-                    return Optional.empty();
-                }
-            };
-        }
-    }
-
     /**
      * Where a member is.
      *
@@ -91,7 +55,7 @@ final class MemberLocator {
     }
 
     private final ClusterAccess access;
-    private final Prober prober;
+    private final FanOut.Poll<Endpoint, Optional<Response>> prober;
     private final TwinCheck twins;
 
     /** The member that responded last at each entered address. */
@@ -107,7 +71,7 @@ final class MemberLocator {
 
     private boolean hasFoundTwin;
 
-    MemberLocator(ClusterAccess access, Prober prober, TwinCheck twins) {
+    MemberLocator(ClusterAccess access, FanOut.Poll<Endpoint, Optional<Response>> prober, TwinCheck twins) {
         this.twins = twins;
         this.admitted = new HashSet<>(access.addresses().reachable().values());
         this.access = access;
@@ -176,7 +140,7 @@ final class MemberLocator {
                 .distinct()
                 .filter(address -> !responses.containsKey(address))
                 .toList();
-        FanOut.poll(access.scheduler(), pending, address -> Map.entry(address, prober.probe(address)))
+        FanOut.poll(access.scheduler(), pending, address -> Map.entry(address, prober.of(address)))
                 .forEach(entry -> responses.put(entry.getKey(), entry.getValue()));
     }
 

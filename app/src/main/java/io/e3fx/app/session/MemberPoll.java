@@ -3,7 +3,6 @@ package io.e3fx.app.session;
 import static java.util.function.Predicate.not;
 
 import io.e3fx.app.session.MemberLocator.Location;
-import io.e3fx.app.session.MemberLocator.Response;
 import io.e3fx.app.session.MemberLocator.Round;
 import io.e3fx.app.session.MemberView.Standing;
 import io.e3fx.launcher.client.ClusterClient;
@@ -12,6 +11,8 @@ import io.e3fx.launcher.client.EtcdException;
 import io.e3fx.launcher.client.FanOut;
 import io.e3fx.launcher.client.Maintenance;
 import io.e3fx.launcher.client.Member;
+import io.e3fx.launcher.client.MemberPoller;
+import io.e3fx.launcher.client.MemberPoller.Response;
 import io.e3fx.launcher.client.MemberStats;
 import io.e3fx.launcher.client.Reply;
 import java.time.Duration;
@@ -48,6 +49,7 @@ final class MemberPoll implements Runnable {
     private final ExecutorService executor;
     private final Consumer<? super ClusterView> sink;
     private final Consumer<? super Map<Endpoint, Standing>> found;
+    private final MemberPoller poller;
     private final MemberLocator locator;
     private final SilentMembers silentMembers;
     private List<Member> known = List.of();
@@ -79,7 +81,8 @@ final class MemberPoll implements Runnable {
         this.found = found;
         this.executor = executor;
         this.sink = sink;
-        this.locator = new MemberLocator(access, MemberLocator.Prober.of(client, clock), twins);
+        this.poller = new MemberPoller(client, access.scheduler());
+        this.locator = new MemberLocator(access, poller::poll, twins);
         this.silentMembers = new SilentMembers(metrics, clock);
     }
 
@@ -179,23 +182,22 @@ final class MemberPoll implements Runnable {
                         .filter(member -> member.id().equals(response.memberId()))
                         .findFirst())
                 .map(MemberView::standing)
-                .orElseGet(() -> standing(response.stats().value()));
+                .orElseGet(() -> standing(response));
     }
 
     private MemberView responding(Location location) throws InterruptedException {
         Member member = location.member();
         Endpoint address = location.address().orElseThrow();
-        Response response = location.response().orElseThrow();
+        Response response = withIndexes(address, location.response().orElseThrow());
         Reply<MemberStats> stats = response.stats();
-        Reply<?> newest = newest(client.via(address), stats);
         return new MemberView(
                 member.id(),
                 name(member),
                 Optional.of(address.uri()),
-                standing(stats.value()),
-                newest.raftTerm(),
-                newest.raftIndex().isPresent() ? newest.raftIndex() : stats.raftIndex(),
-                newest.etcdIndex(),
+                standing(response),
+                stats.raftTerm(),
+                stats.raftIndex(),
+                stats.etcdIndex(),
                 Optional.of(response.latency()),
                 Optional.empty(),
                 member.isLearner()
@@ -208,17 +210,17 @@ final class MemberPoll implements Runnable {
     }
 
     /** A response with the member's indexes. A member that has reported its status is up even if this read fails. */
-    private Reply<?> newest(ClusterClient member, Reply<MemberStats> stats) throws InterruptedException {
+    private Response withIndexes(Endpoint address, Response response) throws InterruptedException {
         if (watch.isSuspended()) {
-            return stats;
+            return response;
         }
         try {
-            return member.exists(access.start());
+            return poller.withIndexes(address, response, access.start());
         } catch (EtcdException failure) {
             if (Problem.of(failure).mayNeedLogin()) {
                 isDenied = true;
             }
-            return stats;
+            return response;
         }
     }
 
@@ -226,11 +228,11 @@ final class MemberPoll implements Runnable {
         return member.isUnstarted() ? member.id() : member.name();
     }
 
-    private static Standing standing(MemberStats stats) {
-        boolean hasLeader = stats.leaderId().isPresent();
+    private static Standing standing(Response response) {
+        MemberStats stats = response.stats().value();
         return switch (stats.role()) {
-            case LEADER -> hasLeader ? Standing.LEADER : Standing.LEADERLESS;
-            case FOLLOWER -> hasLeader ? Standing.FOLLOWER : Standing.LEADERLESS;
+            case LEADER -> response.isLeader() ? Standing.LEADER : Standing.LEADERLESS;
+            case FOLLOWER -> stats.leaderId().isPresent() ? Standing.FOLLOWER : Standing.LEADERLESS;
             case CANDIDATE -> Standing.LEADERLESS;
             case UNTOLD -> Standing.UNTOLD;
         };

@@ -1,6 +1,7 @@
 package io.e3fx.app.session;
 
 import io.e3fx.launcher.client.Maintenance;
+import io.e3fx.launcher.client.MemberPoller;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
@@ -35,7 +36,8 @@ public record MemberView(
         Optional<Instant> downSince,
         boolean isLearner,
         Optional<Maintenance.Status> status,
-        MemberRoute route) {
+        MemberRoute route)
+        implements MemberPoller.Claim {
 
     /** A member that is reached at the URL that it advertises. */
     public MemberView(
@@ -88,6 +90,11 @@ public record MemberView(
                 downSince,
                 false,
                 Optional.empty());
+    }
+
+    @Override
+    public boolean isLeader() {
+        return standing == Standing.LEADER;
     }
 
     /** The allocated size of its database, which counts towards the quota. */

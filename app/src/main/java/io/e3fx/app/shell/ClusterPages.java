@@ -1,7 +1,7 @@
 package io.e3fx.app.shell;
 
 import io.e3fx.app.experiments.ExperimentsViewModel;
-import io.e3fx.app.local.LocalMembers;
+import io.e3fx.app.local.LocalViewModel;
 import io.e3fx.app.members.MemberActions;
 import io.e3fx.app.page.ConnectionStatus;
 import io.e3fx.app.page.PageContext;
@@ -67,7 +67,7 @@ final class ClusterPages extends BorderPane implements AutoCloseable {
         this.memory = memory;
         this.context = context;
         this.host = host;
-        this.timeline = new TimelineViewModel(actions instanceof LocalMembers, context.clock());
+        this.timeline = new TimelineViewModel(actions instanceof LocalViewModel, context.clock());
         this.keyspaces = new Keyspaces(now -> context.background().mailbox().post(() -> accept(now)), context.clock());
         show(open(access));
     }

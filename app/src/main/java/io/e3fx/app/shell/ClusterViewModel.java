@@ -12,7 +12,7 @@ import io.e3fx.app.fx.Subscriptions;
 import io.e3fx.app.health.HealthViewModel;
 import io.e3fx.app.keys.KeyTreeViewModel;
 import io.e3fx.app.leases.LeasesViewModel;
-import io.e3fx.app.local.LocalMembers;
+import io.e3fx.app.local.LocalViewModel;
 import io.e3fx.app.local.LogsViewModel;
 import io.e3fx.app.members.MemberActions;
 import io.e3fx.app.members.MembersViewModel;
@@ -99,8 +99,8 @@ public final class ClusterViewModel implements ShownCluster, AutoCloseable {
         subscriptions.add(status.map(ConnectionStatus::state).subscribe((_, _) -> checkHealth.run()));
         leaseClock = session.isSnapshot() ? InstantSource.fixed(context.clock().instant()) : context.clock();
         leases = session.leases().map(all -> new LeasesViewModel(all, context.background(), leaseClock));
-        logs = memberActions instanceof LocalMembers here
-                ? Optional.of(new LogsViewModel(here.local(), context.background()))
+        logs = memberActions instanceof LocalViewModel local
+                ? Optional.of(new LogsViewModel(local, context.background()))
                 : Optional.empty();
         tasks = new TasksViewModel(context.background(), context.clock());
         changes = new ChangesViewModel(
@@ -224,9 +224,7 @@ public final class ClusterViewModel implements ShownCluster, AutoCloseable {
 
     /** The experiments; absent unless the cluster is local. */
     public Optional<ExperimentsViewModel> experiments() {
-        return memberActions instanceof LocalMembers here
-                ? Optional.of(here.local().experiments())
-                : Optional.empty();
+        return memberActions instanceof LocalViewModel local ? Optional.of(local.experiments()) : Optional.empty();
     }
 
     @Override

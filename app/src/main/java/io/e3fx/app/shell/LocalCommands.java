@@ -5,7 +5,6 @@ import io.e3fx.app.fx.SureDialog;
 import io.e3fx.app.fx.Texts;
 import io.e3fx.app.local.LocalClusters;
 import io.e3fx.app.local.LocalClustersView;
-import io.e3fx.app.local.LocalMembers;
 import io.e3fx.app.local.LocalViewModel;
 import io.e3fx.app.local.MemoryDialog;
 import io.e3fx.app.local.NewClusterDialog;
@@ -49,8 +48,8 @@ final class LocalCommands implements LocalClustersView.Actions {
     /** The cluster that this page shows, or else the one that a click starts. */
     LocalViewModel chosen(Optional<Workspace> page) {
         return page.map(shown -> shown.cluster().memberActions()).orElseGet(MemberActions::none)
-                        instanceof LocalMembers members
-                ? members.local()
+                        instanceof LocalViewModel local
+                ? local
                 : clusters.usual();
     }
 
@@ -66,7 +65,7 @@ final class LocalCommands implements LocalClustersView.Actions {
 
     /** Shows the cluster, whoever has started it, in a tab of its own. */
     void show(LocalViewModel cluster, List<Endpoint> endpoints) {
-        place.show(title(cluster), endpoints, new LocalMembers(cluster, () -> start(cluster)));
+        place.show(title(cluster), endpoints, cluster);
     }
 
     /** Asks for a name and a size, and starts a new cluster. */

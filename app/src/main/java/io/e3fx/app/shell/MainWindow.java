@@ -278,6 +278,11 @@ public final class MainWindow implements PagesHost, AutoCloseable {
     }
 
     @Override
+    public void startLocalCluster() {
+        local.start(local.chosen(workspace()));
+    }
+
+    @Override
     public void showOtherCluster() {
         ClusterPages old = tabs.selected().orElseThrow();
         tabs.renewSelected(() -> pages(old.access(), old.shown().cluster().memberActions()));

@@ -11,6 +11,9 @@ public interface PagesHost extends PageHost {
     /** Shows the cluster that answers now in the place of the one that the page was for. */
     void showOtherCluster();
 
+    /** Starts the local cluster of the selected tab. */
+    void startLocalCluster();
+
     /** Switches the selected tab to its other keyspace and returns that page; absent if the cluster has only one. */
     Optional<Workspace> showOtherApi();
 

@@ -36,7 +36,7 @@ final class StaleBanner {
      * A banner that is hidden.
      *
      * @param tunnel the connection's SSH tunnel, whose failure is the cause to show
-     * @param members starts the cluster if it was stopped here
+     * @param startLocal starts the cluster if it was stopped here
      * @param memberData is offered without a quorum
      * @param reconnect takes up the connection again
      * @param showOther shows the cluster that answers in the place of this one
@@ -47,6 +47,7 @@ final class StaleBanner {
             Optional<SshTunnel> tunnel,
             MemberActions members,
             MemberDataViewModel memberData,
+            Runnable startLocal,
             Runnable reconnect,
             Runnable showOther,
             Runnable signIn,
@@ -56,7 +57,7 @@ final class StaleBanner {
         this.members = members;
         this.memberData = memberData;
         this.context = context;
-        this.start = small(Icon.START, "stale.start", members::startAll);
+        this.start = small(Icon.START, "stale.start", startLocal);
         this.retry = small(Icon.RESTART, "stale.retry", () -> {
             tunnel.ifPresent(SshTunnel::retry);
             reconnect.run();
@@ -91,7 +92,7 @@ final class StaleBanner {
                 .map(failure -> failure.describe(context.texts()::get))
                 .or(() -> problem.map(context.sentences()))
                 .orElse("");
-        if (members.isStopped()) {
+        if (members.standsStill()) {
             say("stale.stopped", isOther ? sentence : "", start);
         } else if (problem.filter(Problem::needsLogin).isPresent()) {
             say("stale.login", sentence, signIn);

@@ -117,6 +117,7 @@ public final class Workspace extends BorderPane implements AutoCloseable {
                 cluster.session().access().ssh(),
                 cluster.memberActions(),
                 memberData,
+                host::startLocalCluster,
                 cluster.session()::reconnect,
                 host::showOtherCluster,
                 () -> AccountsTool.signIn(page),

@@ -1,7 +1,7 @@
 package io.e3fx.app.timeline;
 
 import io.e3fx.app.members.MembersViewModel.Card;
-import io.e3fx.app.members.ProcessState;
+import io.e3fx.launcher.cluster.ProcessState;
 
 /** What a member's lane shows. */
 enum Role {
@@ -33,10 +33,10 @@ enum Role {
 
     private static Role ofSilent(ProcessState process) {
         return switch (process) {
-            case STOPPED, FAILED -> STOPPED;
-            case PAUSED -> PAUSED;
-            case STARTING -> STARTING;
-            case RUNNING, STOPPING -> UNREACHABLE;
+            case ProcessState.Stopped _, ProcessState.Failed _ -> STOPPED;
+            case ProcessState.Paused _ -> PAUSED;
+            case ProcessState.Starting _ -> STARTING;
+            case ProcessState.Running _, ProcessState.Stopping _ -> UNREACHABLE;
         };
     }
 

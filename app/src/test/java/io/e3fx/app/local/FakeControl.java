@@ -6,8 +6,8 @@ import io.e3fx.launcher.cluster.ClusterEvent;
 import io.e3fx.launcher.cluster.ClusterSpec;
 import io.e3fx.launcher.cluster.LogTail;
 import io.e3fx.launcher.cluster.MemberLayout;
-import io.e3fx.launcher.cluster.NodeStatus;
 import io.e3fx.launcher.cluster.Order;
+import io.e3fx.launcher.cluster.ProcessState;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -66,28 +66,7 @@ public final class FakeControl implements ClusterControl {
     }
 
     @Override
-    public Optional<String> start(String member) {
-        return Optional.empty();
-    }
-
-    @Override
-    public void stop(String member) {}
-
-    @Override
-    public void kill(String member) {}
-
-    @Override
-    public Optional<String> lead(String member) {
-        return Optional.empty();
-    }
-
-    @Override
     public Optional<LogTail> log(String member) {
-        return Optional.empty();
-    }
-
-    @Override
-    public Optional<String> carryOut(Order order) {
         return Optional.empty();
     }
 
@@ -121,6 +100,11 @@ public final class FakeControl implements ClusterControl {
     }
 
     @Override
+    public Optional<Order.Receiver> orders() {
+        return Optional.empty();
+    }
+
+    @Override
     public void awaitDown() {
         try {
             down.await();
@@ -140,7 +124,7 @@ public final class FakeControl implements ClusterControl {
     }
 
     @Override
-    public Optional<NodeStatus> status(String member) {
+    public Optional<ProcessState> status(String member) {
         return Optional.empty();
     }
 

@@ -43,7 +43,8 @@ class LocalCardTest {
 
     @Start
     void start(Stage stage) {
-        model = new LocalViewModel(control, new Background(executor, FxExtension.mailbox(kit.clock())));
+        model = new LocalViewModel(
+                control, new ClusterTexts(Texts.load()), new Background(executor, FxExtension.mailbox(kit.clock())));
         card = new LocalCard(model, opened::add, new LocalCard.Others(() -> {}, () -> {}), Texts.load());
         Scene scene = new Scene(card, 420, 360);
         new Theme(Settings.Appearance.LIGHT).dress(scene);

@@ -6,6 +6,7 @@ import io.e3fx.app.fx.FxExtension;
 import io.e3fx.app.fx.Texts;
 import io.e3fx.app.session.FakeMaintenance;
 import io.e3fx.app.session.MemberView.Standing;
+import io.e3fx.launcher.cluster.ProcessState;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
@@ -30,12 +31,7 @@ class MemberCardViewTest {
     void start(Stage shared) {
         Texts texts = Texts.load();
         card = new MemberCardView(
-                "etcd1",
-                new MembersViewModel(MemberActions.none()),
-                new MemberMenu("etcd1", _ -> {}, texts),
-                _ -> {},
-                texts,
-                InstantSource.system());
+                "etcd1", new MemberMenu("etcd1", _ -> {}, texts), _ -> {}, texts, InstantSource.system());
         stage = new Stage();
         stage.setScene(new Scene(card, 400, 200));
         stage.show();
@@ -49,11 +45,11 @@ class MemberCardViewTest {
     @Test
     void stopAndKillTakeNeitherThePlaceNorTheFocusOfStart(FxRobot robot) {
         robot.interact(() -> {
-            show(ProcessState.STOPPED);
+            show(new ProcessState.Stopped());
             card.lookup("#start-etcd1").requestFocus();
             Bounds start = bounds("#start-etcd1");
 
-            show(ProcessState.STARTING);
+            show(new ProcessState.Starting(1));
 
             assertThat(List.of(bounds("#stop-etcd1"), bounds("#kill-etcd1")))
                     .noneMatch(button -> button.contains(start.getCenterX(), start.getCenterY()));

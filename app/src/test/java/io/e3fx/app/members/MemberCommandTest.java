@@ -3,22 +3,26 @@ package io.e3fx.app.members;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.session.MemberView.Standing;
+import io.e3fx.launcher.cluster.ProcessState;
+import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
 
 class MemberCommandTest {
 
     @Test
     void aFollowerCanLeadAndTheLeaderNeedNot() {
-        assertThat(MemberCommand.possible(Optional.of(ProcessState.RUNNING), Standing.FOLLOWER))
+        assertThat(MemberCommand.possible(Optional.of(new ProcessState.Running(1)), Standing.FOLLOWER))
                 .contains(MemberCommand.LEAD, MemberCommand.ISOLATE, MemberCommand.REMOVE);
-        assertThat(MemberCommand.possible(Optional.of(ProcessState.RUNNING), Standing.LEADER))
+        assertThat(MemberCommand.possible(Optional.of(new ProcessState.Running(1)), Standing.LEADER))
                 .doesNotContain(MemberCommand.LEAD, MemberCommand.START, MemberCommand.RESUME);
     }
 
     @Test
     void aMemberThatDoesNotRunCanBeStartedReadWipedAndRemoved() {
-        assertThat(MemberCommand.possible(Optional.of(ProcessState.FAILED), Standing.DOWN))
+        assertThat(MemberCommand.possible(
+                        Optional.of(new ProcessState.Failed(OptionalInt.of(1), List.of())), Standing.DOWN))
                 .containsExactly(MemberCommand.START, MemberCommand.LOG, MemberCommand.WIPE, MemberCommand.REMOVE);
     }
 

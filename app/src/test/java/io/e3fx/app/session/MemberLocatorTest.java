@@ -3,10 +3,10 @@ package io.e3fx.app.session;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.session.MemberLocator.Location;
-import io.e3fx.app.session.MemberLocator.Response;
 import io.e3fx.app.session.MemberRoute.Kind;
 import io.e3fx.launcher.client.Endpoint;
 import io.e3fx.launcher.client.Member;
+import io.e3fx.launcher.client.MemberPoller.Response;
 import io.e3fx.launcher.client.MemberStats;
 import io.e3fx.launcher.client.Reply;
 import java.net.URI;

@@ -195,6 +195,9 @@ class WorkspaceTest {
         public void showAgain(ClusterAccess access, AppCommand then) {}
 
         @Override
+        public void startLocalCluster() {}
+
+        @Override
         public void showOtherCluster() {}
 
         @Override

@@ -2,7 +2,7 @@ package io.e3fx.launcher.cli;
 
 import io.e3fx.launcher.cluster.ClusterEvent;
 import io.e3fx.launcher.cluster.MemberPorts;
-import io.e3fx.launcher.cluster.NodeStatus;
+import io.e3fx.launcher.cluster.ProcessState;
 import io.e3fx.launcher.cluster.TimeSpan;
 import java.util.OptionalInt;
 import java.util.stream.Collectors;
@@ -50,7 +50,7 @@ final class EventWords {
                         + "; it restarts once space is available, if this command is still running";
             case ClusterEvent.StillStarting(var member) -> member + ": not ready yet, still waiting";
             case ClusterEvent.Died(var member, var exitCode, var lastLogLines) ->
-                new NodeStatus.Failed(exitCode, lastLogLines).sentence(member);
+                new ProcessState.Failed(exitCode, lastLogLines).sentence(member);
         };
     }
 

@@ -4,7 +4,7 @@ import io.e3fx.launcher.cluster.ClusterHome;
 import io.e3fx.launcher.cluster.ClusterLayout;
 import io.e3fx.launcher.cluster.ClusterStatus;
 import io.e3fx.launcher.cluster.MemberLayout;
-import io.e3fx.launcher.cluster.MemberState;
+import io.e3fx.launcher.cluster.ProcessState;
 import io.e3fx.launcher.cluster.Quorum;
 import java.util.ArrayList;
 import java.util.List;
@@ -58,7 +58,8 @@ final class FailedMember {
 
     /** The failure as a sentence; absent also for a killed member, whose state says all. */
     private static Optional<String> sentence(ClusterStatus.Sighted seen) {
-        return seen.state() instanceof MemberState.Died died && died.lastWords().isPresent()
+        return seen.state() instanceof ProcessState.Failed died
+                        && died.lastWords().isPresent()
                 ? Optional.of(died.sentence(seen.member().name()))
                 : Optional.empty();
     }

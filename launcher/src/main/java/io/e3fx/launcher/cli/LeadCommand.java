@@ -3,6 +3,7 @@ package io.e3fx.launcher.cli;
 import io.e3fx.launcher.cluster.ClusterException;
 import io.e3fx.launcher.cluster.ClusterStatus;
 import io.e3fx.launcher.cluster.KnownCluster;
+import io.e3fx.launcher.cluster.Order;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -22,7 +23,7 @@ final class LeadCommand extends MemberCommand {
 
     @Override
     void run(KnownCluster known, ClusterStatus seen) throws CommandFailure, ClusterException, InterruptedException {
-        known.makeLeader(requireUp(known, seen, member).member());
-        place.console().out().println(member + " is the leader");
+        var _ = requireUp(known, seen, member);
+        give(known, new Order.Lead(member));
     }
 }

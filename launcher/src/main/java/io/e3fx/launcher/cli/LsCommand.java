@@ -51,7 +51,7 @@ final class LsCommand implements Callable<Integer> {
         /** How many members have a process, paused or not. */
         Optional<Long> up() {
             return seen.map(cluster -> cluster.members().stream()
-                    .filter(member -> member.state().process().isPresent())
+                    .filter(member -> member.state().processId().isPresent())
                     .count());
         }
 

@@ -3,9 +3,9 @@ package io.e3fx.launcher.cli;
 import io.e3fx.launcher.cluster.ClusterException;
 import io.e3fx.launcher.cluster.ClusterStatus;
 import io.e3fx.launcher.cluster.KnownCluster;
-import io.e3fx.launcher.cluster.MemberState;
 import io.e3fx.launcher.cluster.NodeRuntime;
 import io.e3fx.launcher.cluster.Order;
+import io.e3fx.launcher.cluster.ProcessState;
 import java.io.IOException;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -65,11 +65,11 @@ abstract class MemberCommand implements Callable<Integer> {
         ClusterStatus.Sighted member = MemberNames.require(seen, name);
         requireRunning(known, seen);
         return switch (member.state()) {
-            case MemberState.Up _ -> member;
-            case MemberState.Paused _ ->
+            case ProcessState.Up _ -> member;
+            case ProcessState.Paused _ ->
                 throw new CommandFailure(
                         ExitCode.FAILED, name + " is paused: resume it with 'e3fx resume " + name + "'");
-            case MemberState.Stopped _, MemberState.Died _ -> throw notRunning(name);
+            case ProcessState.Stopped _, ProcessState.Failed _ -> throw notRunning(name);
         };
     }
 

@@ -3,8 +3,8 @@ package io.e3fx.launcher.cli;
 import io.e3fx.launcher.cluster.ClusterException;
 import io.e3fx.launcher.cluster.ClusterStatus;
 import io.e3fx.launcher.cluster.KnownCluster;
-import io.e3fx.launcher.cluster.MemberState;
 import io.e3fx.launcher.cluster.Order;
+import io.e3fx.launcher.cluster.ProcessState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -84,7 +84,8 @@ final class OrderCommand extends MemberCommand {
     }
 
     private void refuseWithoutProcess(ClusterStatus seen, String member) throws CommandFailure {
-        boolean hasProcess = MemberNames.require(seen, member).state().process().isPresent();
+        boolean hasProcess =
+                MemberNames.require(seen, member).state().processId().isPresent();
         boolean needsProcess = switch (kind) {
             case START, STOP -> false;
             case KILL, PAUSE, RESUME -> true;
@@ -92,7 +93,7 @@ final class OrderCommand extends MemberCommand {
         if (needsProcess && !hasProcess && seen.isRunning()) {
             throw notRunning(member);
         }
-        if (kind == Kind.RESUME && MemberNames.require(seen, member).state() instanceof MemberState.Up) {
+        if (kind == Kind.RESUME && MemberNames.require(seen, member).state() instanceof ProcessState.Up) {
             throw new CommandFailure(ExitCode.FAILED, member + " is not paused");
         }
     }

@@ -9,10 +9,10 @@ import io.e3fx.launcher.cluster.ClusterLayout;
 import io.e3fx.launcher.cluster.ClusterStatus;
 import io.e3fx.launcher.cluster.KnownCluster;
 import io.e3fx.launcher.cluster.MemberPorts;
-import io.e3fx.launcher.cluster.MemberState;
 import io.e3fx.launcher.cluster.NodeCommand;
 import io.e3fx.launcher.cluster.NodeRuntime;
 import io.e3fx.launcher.cluster.ProcessMemory;
+import io.e3fx.launcher.cluster.ProcessState;
 import io.e3fx.launcher.cluster.StorageStatus;
 import io.e3fx.text.Durations;
 import io.e3fx.text.Sizes;
@@ -45,14 +45,14 @@ final class PsCommand implements Callable<Integer> {
     }
 
     /** A member with what the system tells of its process. */
-    private record Line(MemberQueries.Told told, OptionalLong memoryBytes, Optional<Duration> uptime) {}
+    private record Line(MemberReport report, OptionalLong memoryBytes, Optional<Duration> uptime) {}
 
     @Override
     public Integer call() throws CommandFailure, ClusterException, InterruptedException {
         KnownCluster known = place.existing(cluster.name());
         ClusterStatus seen = known.look();
         StorageStatus storage = known.storage(seen);
-        List<Line> lines = MemberQueries.of(seen).stream().map(PsCommand::line).toList();
+        List<Line> lines = MemberReport.of(seen).stream().map(PsCommand::line).toList();
         if (json.isWanted()) {
             NodeRuntime runtime = NodeRuntime.find();
             place.print(List.of(JsonOption.text(lines.stream()
@@ -66,28 +66,28 @@ final class PsCommand implements Callable<Integer> {
         return ExitCode.OK;
     }
 
-    private static Line line(MemberQueries.Told told) {
-        Optional<MemberState.Running> process = told.seen().state().process();
+    private static Line line(MemberReport report) {
+        Optional<Long> pid = report.seen().state().processId();
         return new Line(
-                told,
-                process.isPresent() ? ProcessMemory.residentBytes(process.get().pid()) : OptionalLong.empty(),
-                process.map(MemberState.Running::startedAt)
-                        .filter(Instant.EPOCH::isBefore)
+                report,
+                pid.map(ProcessMemory::residentBytes).orElse(OptionalLong.empty()),
+                pid.flatMap(ProcessHandle::of)
+                        .flatMap(process -> process.info().startInstant())
                         .map(began -> Duration.between(began, Instant.now())));
     }
 
     private static Table table(List<Line> lines) {
         Table table = new Table("Name", "Command", "State", "Role", "Term", "Raft index", "Memory", "Uptime", "Ports");
         for (Line line : lines) {
-            MemberQueries.Told told = line.told();
-            MemberPorts ports = told.seen().member().ports();
+            MemberReport report = line.report();
+            MemberPorts ports = report.seen().member().ports();
             table.row(List.of(
-                    Cell.of(told.name()),
-                    Cell.of("node --name " + told.name() + " ..."),
-                    Cell.of(stateAndFaults(told), tone(told)),
-                    Cell.of(told.role().orElse("")),
-                    Cell.of(text(told.raftTerm())),
-                    Cell.of(text(told.raftIndex())),
+                    Cell.of(report.name()),
+                    Cell.of("node --name " + report.name() + " ..."),
+                    Cell.of(stateAndFaults(report), tone(report)),
+                    Cell.of(report.role().orElse("")),
+                    Cell.of(text(report.raftTerm())),
+                    Cell.of(text(report.raftIndex())),
                     Cell.of(
                             line.memoryBytes().isPresent()
                                     ? Sizes.text(line.memoryBytes().getAsLong())
@@ -102,70 +102,71 @@ final class PsCommand implements Callable<Integer> {
         return number.isPresent() ? Long.toString(number.getAsLong()) : "";
     }
 
-    private static String stateAndFaults(MemberQueries.Told told) {
-        String faults = FaultWords.of(told.faults());
-        return state(told) + (faults.isEmpty() ? "" : ", " + faults);
+    private static String stateAndFaults(MemberReport report) {
+        String faults = FaultWords.of(report.faults());
+        return state(report) + (faults.isEmpty() ? "" : ", " + faults);
     }
 
     /** The state in docker-compose's words, and in others for states that it does not have. */
-    static String state(MemberQueries.Told told) {
-        return switch (told.seen().state()) {
-            case MemberState.Up _ when told.isServing() -> "Up";
-            case MemberState.Up _ when told.stats().isPresent() -> "Up (no leader)";
-            case MemberState.Up _ -> "Up (not responding)";
-            case MemberState.Paused _ -> "Paused";
-            case MemberState.Stopped _ -> "Stopped";
-            case MemberState.Died(var exitCode, var _) -> exitCode.isPresent() ? "Exit " + exitCode.getAsInt() : "Dead";
+    static String state(MemberReport report) {
+        return switch (report.seen().state()) {
+            case ProcessState.Up _ when report.isServing() -> "Up";
+            case ProcessState.Up _ when report.response().isPresent() -> "Up (no leader)";
+            case ProcessState.Up _ -> "Up (not responding)";
+            case ProcessState.Paused _ -> "Paused";
+            case ProcessState.Stopped _ -> "Stopped";
+            case ProcessState.Failed(var exitCode, var _, var _) ->
+                exitCode.isPresent() ? "Exit " + exitCode.getAsInt() : "Dead";
         };
     }
 
-    static AnsiColours.Tone tone(MemberQueries.Told told) {
-        return switch (told.seen().state()) {
-            case MemberState.Up _ ->
-                told.isServing() && FaultWords.of(told.faults()).isEmpty()
+    static AnsiColours.Tone tone(MemberReport report) {
+        return switch (report.seen().state()) {
+            case ProcessState.Up _ ->
+                report.isServing() && FaultWords.of(report.faults()).isEmpty()
                         ? AnsiColours.Tone.GOOD
                         : AnsiColours.Tone.WARNING;
-            case MemberState.Paused _ -> AnsiColours.Tone.WARNING;
-            case MemberState.Stopped _ -> AnsiColours.Tone.FAINT;
-            case MemberState.Died _ -> AnsiColours.Tone.BAD;
+            case ProcessState.Paused _ -> AnsiColours.Tone.WARNING;
+            case ProcessState.Stopped _ -> AnsiColours.Tone.FAINT;
+            case ProcessState.Failed _ -> AnsiColours.Tone.BAD;
         };
     }
 
     /** The word of the JSON. */
-    static String stateWord(MemberQueries.Told told) {
-        return switch (told.seen().state()) {
-            case MemberState.Up _ -> told.isServing() ? "up" : "unready";
-            case MemberState.Paused _ -> "paused";
-            case MemberState.Stopped _ -> "stopped";
-            case MemberState.Died _ -> "died";
+    static String stateWord(MemberReport report) {
+        return switch (report.seen().state()) {
+            case ProcessState.Up _ -> report.isServing() ? "up" : "unready";
+            case ProcessState.Paused _ -> "paused";
+            case ProcessState.Stopped _ -> "stopped";
+            case ProcessState.Failed _ -> "died";
         };
     }
 
     /** Why it died, for the JSON. */
-    static Optional<String> lastWords(MemberQueries.Told told) {
-        return told.seen().state() instanceof MemberState.Died(var _, var lastWords) ? lastWords : Optional.empty();
+    static Optional<String> lastWords(MemberReport report) {
+        return report.seen().state() instanceof ProcessState.Failed failed ? failed.lastWords() : Optional.empty();
     }
 
     private static JsonObject json(Line line, ClusterLayout layout, NodeRuntime runtime) {
-        MemberQueries.Told told = line.told();
-        MemberState state = told.seen().state();
-        var member = told.seen().member();
+        MemberReport report = line.report();
+        ProcessState state = report.seen().state();
+        var member = report.seen().member();
         return JsonObject.EMPTY
-                .with("name", told.name())
+                .with("name", report.name())
                 .with("command", NodeCommand.of(runtime, layout, member).arguments())
-                .with("state", stateWord(told))
-                .with("exitCode", state instanceof MemberState.Died(var code, var _) ? code : JsonObject.NULL)
-                .with("pid", state.process().map(MemberState.Running::pid))
-                .with("role", told.role())
-                .with("raftTerm", told.raftTerm())
-                .with("raftIndex", told.raftIndex())
-                .and(FaultWords.json(told.faults()))
+                .with("state", stateWord(report))
+                .with("exitCode", state instanceof ProcessState.Failed failed ? failed.exitCode() : JsonObject.NULL)
+                .with("pid", state.processId())
+                .with("role", report.role())
+                .with("raftTerm", report.raftTerm())
+                .with("raftIndex", report.raftIndex())
+                .and(FaultWords.json(report.faults()))
                 .with("memoryBytes", line.memoryBytes())
                 .with("uptimeSeconds", line.uptime().map(Duration::toSeconds))
                 .with("clientUrl", member.endpoint())
                 .with("peerUrl", member.peerUrl())
                 .with("dataDirectory", member.dataDirectory())
                 .with("logFile", member.logFile())
-                .with("lastWords", lastWords(told));
+                .with("lastWords", lastWords(report));
     }
 }

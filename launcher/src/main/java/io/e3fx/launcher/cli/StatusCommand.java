@@ -3,6 +3,7 @@ package io.e3fx.launcher.cli;
 import io.e3fx.json.JsonObject;
 import io.e3fx.launcher.cli.terminal.AnsiColours;
 import io.e3fx.launcher.client.Endpoint;
+import io.e3fx.launcher.client.MemberPoller;
 import io.e3fx.launcher.client.admin.SpaceQuota;
 import io.e3fx.launcher.cluster.ClusterException;
 import io.e3fx.launcher.cluster.ClusterStatus;
@@ -60,7 +61,7 @@ final class StatusCommand implements Callable<Integer> {
     private record Report(
             KnownCluster known,
             ClusterStatus seen,
-            List<MemberQueries.Told> members,
+            List<MemberReport> members,
             Optional<String> unprotectedKeyspace,
             StorageStatus storage) {
 
@@ -76,16 +77,16 @@ final class StatusCommand implements Callable<Integer> {
         }
 
         long serving() {
-            return members.stream().filter(MemberQueries.Told::isServing).count();
+            return members.stream().filter(MemberReport::isServing).count();
         }
 
-        Optional<MemberQueries.Told> leader() {
-            return members.stream().filter(MemberQueries.Told::isLeader).findFirst();
+        Optional<MemberReport> leader() {
+            return MemberPoller.leader(members);
         }
 
         OptionalLong etcdIndex() {
             return members.stream()
-                    .map(MemberQueries.Told::etcdIndex)
+                    .map(MemberReport::etcdIndex)
                     .filter(OptionalLong::isPresent)
                     .mapToLong(OptionalLong::getAsLong)
                     .max();
@@ -93,7 +94,7 @@ final class StatusCommand implements Callable<Integer> {
 
         OptionalLong raftTerm() {
             return members.stream()
-                    .map(MemberQueries.Told::raftTerm)
+                    .map(MemberReport::raftTerm)
                     .filter(OptionalLong::isPresent)
                     .mapToLong(OptionalLong::getAsLong)
                     .max();
@@ -104,9 +105,9 @@ final class StatusCommand implements Callable<Integer> {
     public Integer call() throws CommandFailure, ClusterException, InterruptedException {
         KnownCluster known = place.existing(cluster.name());
         ClusterStatus seen = known.look();
-        List<MemberQueries.Told> members = MemberQueries.of(seen);
+        List<MemberReport> members = MemberReport.of(seen);
         Report report =
-                new Report(known, seen, members, MemberQueries.unprotectedKeyspace(members), known.storage(seen));
+                new Report(known, seen, members, MemberReport.unprotectedKeyspace(members), known.storage(seen));
         if (json.isWanted()) {
             place.console().out().println(JsonOption.text(json(report)));
         } else {
@@ -127,7 +128,7 @@ final class StatusCommand implements Callable<Integer> {
                 + verdict(report, colours));
         if (report.health() != Health.STOPPED) {
             lines.add("  Leader      "
-                    + report.leader().map(MemberQueries.Told::name).orElse("none")
+                    + report.leader().map(MemberReport::name).orElse("none")
                     + (report.raftTerm().isPresent()
                             ? ", term " + report.raftTerm().getAsLong()
                             : ""));
@@ -198,7 +199,7 @@ final class StatusCommand implements Callable<Integer> {
                 .with("health", report.health())
                 .with("keptBy", word(report.seen().keeping()))
                 .with("ownerPid", report.seen().ownerPid())
-                .with("leader", report.leader().map(MemberQueries.Told::name))
+                .with("leader", report.leader().map(MemberReport::name))
                 .with("raftTerm", report.raftTerm())
                 .with("etcdIndex", report.etcdIndex())
                 .with(
@@ -213,7 +214,7 @@ final class StatusCommand implements Callable<Integer> {
                 .and(StorageReport.json(report.storage()));
     }
 
-    private static JsonObject json(MemberQueries.Told member) {
+    private static JsonObject json(MemberReport member) {
         return JsonObject.EMPTY
                 .with("name", member.name())
                 .with("state", PsCommand.stateWord(member))
@@ -231,7 +232,7 @@ final class StatusCommand implements Callable<Integer> {
     }
 
     /** The state of a member that is not ready: "stopped", or "no leader" for "Up (no leader)". */
-    private static String problem(MemberQueries.Told member) {
+    private static String problem(MemberReport member) {
         return PsCommand.state(member).replaceFirst("^Up \\((.*)\\)$", "$1").toLowerCase(Locale.ROOT);
     }
 }

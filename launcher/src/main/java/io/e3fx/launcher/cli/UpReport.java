@@ -14,7 +14,7 @@ import io.e3fx.launcher.cluster.ClusterListener;
 import io.e3fx.launcher.cluster.LocalCluster;
 import io.e3fx.launcher.cluster.MemberLayout;
 import io.e3fx.launcher.cluster.MemberMemory;
-import io.e3fx.launcher.cluster.NodeStatus;
+import io.e3fx.launcher.cluster.ProcessState;
 import io.e3fx.launcher.cluster.Quorum;
 import io.e3fx.launcher.cluster.StorageStatus;
 import java.nio.charset.StandardCharsets;
@@ -165,7 +165,7 @@ final class UpReport implements ClusterListener {
         }
         lines.add("");
         for (MemberLayout member : members) {
-            if (cluster.status(member.name()) instanceof NodeStatus.Failed failed) {
+            if (cluster.status(member.name()) instanceof ProcessState.Failed failed) {
                 String sentence = failed.sentence(member.name());
                 lines.addAll(FailedMember.lines(cluster.layout(), member, sentence, cluster.quorum()));
                 lines.add("");
@@ -291,13 +291,13 @@ final class UpReport implements ClusterListener {
         }
     }
 
-    private static String state(NodeStatus status, V2Client member) {
+    private static String state(ProcessState status, V2Client member) {
         return switch (status) {
-            case NodeStatus.Stopped _ -> "stopped";
-            case NodeStatus.Starting s -> "starting, PID " + s.pid();
-            case NodeStatus.Running r -> "running, " + role(member) + ", PID " + r.pid();
-            case NodeStatus.Paused p -> "paused, PID " + p.pid();
-            case NodeStatus.Failed f -> "failed" + EventWords.withStatus(f.exitCode());
+            case ProcessState.Stopped _ -> "stopped";
+            case ProcessState.Starting s -> "starting, PID " + s.pid();
+            case ProcessState.Up r -> "running, " + role(member) + ", PID " + r.pid();
+            case ProcessState.Paused p -> "paused, PID " + p.pid();
+            case ProcessState.Failed f -> "failed" + EventWords.withStatus(f.exitCode());
         };
     }
 

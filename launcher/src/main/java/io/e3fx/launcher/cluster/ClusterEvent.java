@@ -149,7 +149,7 @@ public sealed interface ClusterEvent {
     record Stopped(String member) implements ClusterEvent {}
 
     /**
-     * A process ended without being asked, or by {@link LocalCluster#kill}, or could not be started.
+     * A process ended without being asked, or by {@link Order.Kill}, or could not be started.
      *
      * @param member the member's name
      * @param exitCode its exit status; absent when another owner has started it

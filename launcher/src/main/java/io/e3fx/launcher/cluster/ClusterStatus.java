@@ -30,7 +30,7 @@ public record ClusterStatus(ClusterLayout layout, Keeping keeping, OptionalLong 
      * @param member its name, ports and files
      * @param state what its process does
      */
-    public record Sighted(MemberLayout member, MemberState state) {}
+    public record Sighted(MemberLayout member, ProcessState state) {}
 
     public ClusterStatus {
         members = List.copyOf(members);
@@ -38,13 +38,13 @@ public record ClusterStatus(ClusterLayout layout, Keeping keeping, OptionalLong 
 
     /** Whether any member has a process. */
     public boolean isRunning() {
-        return members.stream().anyMatch(member -> member.state().process().isPresent());
+        return members.stream().anyMatch(member -> member.state().processId().isPresent());
     }
 
     /** How many members run. */
     public Quorum quorum() {
         long awake = members.stream()
-                .filter(seen -> seen.state() instanceof MemberState.Up)
+                .filter(seen -> seen.state() instanceof ProcessState.Up)
                 .count();
         return new Quorum(members.size(), (int) awake);
     }

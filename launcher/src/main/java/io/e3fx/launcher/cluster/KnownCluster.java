@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -77,9 +78,33 @@ public final class KnownCluster {
         List<ClusterStatus.Sighted> members = new ArrayList<>();
         for (MemberLayout member : layout.members()) {
             members.add(new ClusterStatus.Sighted(
-                    member, MemberState.of(runs.run(member.name()), keeping, new NodeLog(member.logFile()))));
+                    member,
+                    runs.run(member.name())
+                            .map(run -> state(member, run, keeping))
+                            .orElseGet(ProcessState.Stopped::new)));
         }
         return new ClusterStatus(layout, keeping, ownerPid(keeping), members);
+    }
+
+    /** Combines the record of the member's last process with what the operating system reports now. */
+    private static ProcessState state(MemberLayout member, ProcessTable.Run run, ClusterStatus.Keeping keeping) {
+        if (run.process().find().isPresent()) {
+            long pid = run.process().pid();
+            return Signals.isPaused(pid) ? new ProcessState.Paused(pid) : new ProcessState.Running(pid);
+        }
+        if (run.end().isPresent()) {
+            ProcessTable.End end = run.end().get();
+            return end.isAsked()
+                    ? new ProcessState.Stopped()
+                    : new ProcessState.Failed(
+                            end.exitCode(), end.lastWords().stream().toList());
+        }
+        // No exit was recorded: the process exited with its owner, unless it should still be running.
+        return switch (keeping) {
+            case OWNED, DETACHED ->
+                new ProcessState.Failed(OptionalInt.empty(), new NodeLog(member.logFile()).lastLines());
+            case NONE -> new ProcessState.Stopped();
+        };
     }
 
     /**
@@ -89,6 +114,10 @@ public final class KnownCluster {
      * @throws ClusterException when it was not possible, also because the cluster does not run
      */
     public String give(Order order, NodeRuntime runtime) throws ClusterException, InterruptedException {
+        if (order instanceof Order.Lead(var member)) {
+            // Needs only the member's admin API, so it is not part of the owner's protocol.
+            return OrderHandler.lead(look().layout().member(member));
+        }
         Optional<OwnerLink> owner = OwnerLink.find(files);
         Optional<String> answer = owner.isPresent() ? owner.get().give(order) : Optional.empty();
         if (answer.isPresent()) {
@@ -119,7 +148,7 @@ public final class KnownCluster {
                 // All members were killed; those that the order starts are to stay, too.
                 cluster.keepRunning();
             }
-            return cluster.carryOut(order);
+            return cluster.orders().carryOut(order);
         }
     }
 
@@ -127,15 +156,6 @@ public final class KnownCluster {
         if (!look().isRunning()) {
             throw new NotRunningException(name());
         }
-    }
-
-    /**
-     * Makes this member leader, and returns when it leads.
-     *
-     * @throws ClusterException when it cannot be, with the member's reason
-     */
-    public void makeLeader(MemberLayout member) throws ClusterException, InterruptedException {
-        MemberAdmin.of(member).lead();
     }
 
     /**
@@ -157,7 +177,7 @@ public final class KnownCluster {
         }
         ClusterException problem = new NotRunningException(name());
         for (ClusterStatus.Sighted seen : cluster.members()) {
-            if (seen.state() instanceof MemberState.Up) {
+            if (seen.state() instanceof ProcessState.Up) {
                 try {
                     return MemberAdmin.patient(seen.member()).snapshot();
                 } catch (ClusterException e) {
@@ -173,7 +193,7 @@ public final class KnownCluster {
         boolean isDiskFull = folder.toFile().getUsableSpace() < StorageStatus.FULL_DISK_BYTES
                 && folder.toFile().getTotalSpace() > 0;
         for (ClusterStatus.Sighted member : seen.members()) {
-            if (member.state() instanceof MemberState.Up) {
+            if (member.state() instanceof ProcessState.Up) {
                 Optional<SpaceQuota> quota = new MemberAdmin(member.member(), QUICK).quota();
                 if (quota.isPresent()) {
                     return new StorageStatus(name(), quota, isDiskFull);

@@ -2,6 +2,8 @@ package io.e3fx.launcher.cluster;
 
 import io.e3fx.launcher.client.ClientLimits;
 import io.e3fx.launcher.client.Endpoint;
+import io.e3fx.launcher.client.MemberPoller;
+import io.e3fx.launcher.client.Scheduler;
 import io.e3fx.launcher.client.v2.V2Client;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -37,7 +39,7 @@ public final class LocalCluster implements AutoCloseable {
     private final ClusterListener listener;
     private final V2Client client;
     private final ProcessTableFile table;
-    private final LeaderWatch leaderWatch;
+    private final Thread leaderWatch = Thread.ofVirtual().name("leader").unstarted(this::watchLeader);
     private final Housekeeping housekeeping;
     private final MemberChanges changes;
     private final OrderHandler handler;
@@ -62,10 +64,9 @@ public final class LocalCluster implements AutoCloseable {
         this.changes = new MemberChanges(this);
         this.handler = new OrderHandler(this);
         // The one step that can fail comes first, while nothing else is open.
-        this.ownerPort = new OwnerPort(opening.files(), handler::carryOut);
+        this.ownerPort = new OwnerPort(opening.files(), handler);
         this.client = new V2Client(layout.endpoints(), HEALTH_LIMITS);
         this.table = new ProcessTableFile(opening.files());
-        this.leaderWatch = new LeaderWatch(client, () -> layout, name -> happened(new ClusterEvent.LeaderKnown(name)));
         this.housekeeping = new Housekeeping(this);
         for (MemberLayout member : layout.members()) {
             members.put(member.name(), process(member));
@@ -223,32 +224,8 @@ public final class LocalCluster implements AutoCloseable {
         member(member).start();
     }
 
-    /** Stops one member: asks it to end, kills it if it does not, and returns when its process is gone. */
-    public void stop(String member) throws InterruptedException {
-        member(member).stop(MembersShutdown.DEADLINE);
-    }
-
-    /** Ends one member as a crash would, and returns when its process is gone. */
-    public void kill(String member) throws InterruptedException {
-        member(member).kill();
-    }
-
-    /**
-     * Takes the processor away from one member: its process exists, but answers nothing.
-     *
-     * @throws ClusterException when it does not run, or this system cannot
-     */
-    public void pause(String member) throws ClusterException, InterruptedException {
-        member(member).pause();
-    }
-
-    /** Lets a paused member go on. */
-    public void resume(String member) throws ClusterException, InterruptedException {
-        member(member).resume();
-    }
-
     /** What the process of one member is doing. */
-    public NodeStatus status(String member) {
+    public ProcessState status(String member) {
         return member(member).status();
     }
 
@@ -263,13 +240,9 @@ public final class LocalCluster implements AutoCloseable {
         return changes;
     }
 
-    /**
-     * Carries out an order, as if it had come from another process.
-     *
-     * @return the result, as a sentence for the user
-     */
-    public String carryOut(Order order) throws ClusterException, InterruptedException {
-        return handler.carryOut(order);
+    /** Executes commands from this process, and those that arrive at the owner's port. */
+    public Order.Receiver orders() {
+        return handler;
     }
 
     /**
@@ -342,7 +315,7 @@ public final class LocalCluster implements AutoCloseable {
         handler.close();
         ownerPort.close();
         housekeeping.close();
-        leaderWatch.close();
+        leaderWatch.interrupt();
         boolean stopsAll = stopsInAnyCase || !isKeptRunning();
         boolean interrupted = stopsAll && MembersShutdown.stopWhateverHappens(all());
         client.close();
@@ -418,6 +391,20 @@ public final class LocalCluster implements AutoCloseable {
     /** The client that asks the members; its limits are short. */
     V2Client client() {
         return client;
+    }
+
+    private void watchLeader() {
+        try {
+            new MemberPoller(client, Scheduler.SYSTEM).watchLeader(this::endpoints, this::leaderFound);
+        } catch (InterruptedException _) {
+            // Closed.
+        }
+    }
+
+    private void leaderFound(Endpoint leader) {
+        layout.members().stream()
+                .filter(member -> member.endpoint().equals(leader))
+                .forEach(member -> happened(new ClusterEvent.LeaderKnown(member.name())));
     }
 
     private void portsChosen(MemberLayout member) {

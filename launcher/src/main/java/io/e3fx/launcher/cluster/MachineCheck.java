@@ -232,7 +232,7 @@ public final class MachineCheck {
     private List<MachineFinding> taken(ClusterStatus.Sighted seen) {
         String member = seen.member().name();
         MemberPorts its = seen.member().ports();
-        if (seen.state().process().isPresent()) {
+        if (seen.state().processId().isPresent()) {
             String what = "in use by " + member + " itself";
             return List.of(
                     MachineFinding.ok("port " + its.clientPort(), what),

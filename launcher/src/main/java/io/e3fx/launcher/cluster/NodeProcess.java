@@ -30,7 +30,7 @@ final class NodeProcess {
     private final Consumer<ClusterEvent> events;
 
     // Guarded by this; a change wakes the threads that wait on it.
-    private NodeStatus status = new NodeStatus.Stopped();
+    private ProcessState status = new ProcessState.Stopped();
     private Optional<Held> process = Optional.empty();
     private Optional<PauseGuard> guard = Optional.empty();
     private boolean asked;
@@ -62,18 +62,18 @@ final class NodeProcess {
         return member;
     }
 
-    synchronized NodeStatus status() {
+    synchronized ProcessState status() {
         return status;
     }
 
     /** Whether its process runs, has not been in touch with a leader yet, and was not retired. */
     synchronized boolean isStarting() {
-        return status instanceof NodeStatus.Starting && !retired;
+        return status instanceof ProcessState.Starting && !retired;
     }
 
     /** Whether its process runs and was in touch with a leader. */
     boolean isServing() {
-        return status() instanceof NodeStatus.Running;
+        return status() instanceof ProcessState.Running;
     }
 
     /** Whether its process has answered, even if only to say that it knows no leader. */
@@ -84,11 +84,11 @@ final class NodeProcess {
     /** A line for the user; absent when it serves, or is paused. */
     Optional<String> whyItDoesNotServe() {
         return switch (status()) {
-            case NodeStatus.Running _, NodeStatus.Paused _ -> Optional.empty();
-            case NodeStatus.Starting _ ->
+            case ProcessState.Running _, ProcessState.Paused _ -> Optional.empty();
+            case ProcessState.Starting _ ->
                 Optional.of(member.name() + " is running but not ready yet (log: " + member.logFile() + ")");
-            case NodeStatus.Stopped _ -> Optional.of(member.name() + " was stopped");
-            case NodeStatus.Failed failed -> Optional.of(failed.explain(member));
+            case ProcessState.Stopping _, ProcessState.Stopped _ -> Optional.of(member.name() + " was stopped");
+            case ProcessState.Failed failed -> Optional.of(failed.explain(member));
         };
     }
 
@@ -108,7 +108,7 @@ final class NodeProcess {
         listening = false;
         Optional<Refusal> obstacle = PeerPort.obstacle(member);
         if (obstacle.isPresent()) {
-            fail(NodeStatus.Failed.notStarted(obstacle.get()));
+            fail(ProcessState.Failed.notStarted(obstacle.get()));
             return;
         }
         Process started;
@@ -119,8 +119,8 @@ final class NodeProcess {
                     .redirectOutput(ProcessBuilder.Redirect.appendTo(output))
                     .start();
         } catch (IOException e) {
-            fail(new NodeStatus.Failed(
-                    OptionalInt.of(NodeStatus.Failed.NOT_STARTED), List.of(ClusterOpening.reason(e))));
+            fail(new ProcessState.Failed(
+                    OptionalInt.of(ProcessState.Failed.NOT_STARTED), List.of(ClusterOpening.reason(e))));
             return;
         }
         asked = false;
@@ -133,7 +133,7 @@ final class NodeProcess {
         asked = false;
         hold(new Held(found, Optional.empty()));
         if (Signals.isPaused(found.pid())) {
-            become(new NodeStatus.Paused(found.pid()));
+            become(new ProcessState.Paused(found.pid()));
         }
         events.accept(new ClusterEvent.ProcessFound(member.name(), found.pid()));
     }
@@ -205,7 +205,7 @@ final class NodeProcess {
         } catch (IOException _) {
             // If this process is killed, the next owner ends the paused one.
         }
-        become(new NodeStatus.Paused(pid));
+        become(new ProcessState.Paused(pid));
         events.accept(new ClusterEvent.Paused(member.name()));
     }
 
@@ -220,10 +220,10 @@ final class NodeProcess {
             resumed = running();
             Signals.resume(resumed.handle().pid());
             unguard();
-            if (!(status instanceof NodeStatus.Paused)) {
+            if (!(status instanceof ProcessState.Paused)) {
                 return;
             }
-            become(new NodeStatus.Starting(resumed.handle().pid()));
+            become(new ProcessState.Starting(resumed.handle().pid()));
             events.accept(new ClusterEvent.Resumed(member.name()));
         }
         startFollowing(resumed, true);
@@ -269,13 +269,13 @@ final class NodeProcess {
      */
     synchronized void requireAwake() throws ClusterException {
         long pid = running().handle().pid();
-        if (status instanceof NodeStatus.Paused || Signals.isPaused(pid)) {
+        if (status instanceof ProcessState.Paused || Signals.isPaused(pid)) {
             throw new ClusterException(member.name() + " is paused: resume it with 'resume " + member.name() + "'");
         }
     }
 
     private synchronized boolean isPaused() {
-        return status instanceof NodeStatus.Paused;
+        return status instanceof ProcessState.Paused;
     }
 
     private synchronized Optional<Held> current() {
@@ -307,7 +307,7 @@ final class NodeProcess {
 
     private synchronized void hold(Held held) {
         process = Optional.of(held);
-        become(new NodeStatus.Starting(held.handle().pid()));
+        become(new ProcessState.Starting(held.handle().pid()));
         startFollowing(held, false);
         // The child's own future, because the handle's may be done before the exit status is known.
         CompletableFuture<?> end = held.child().isPresent()
@@ -375,11 +375,11 @@ final class NodeProcess {
     }
 
     private synchronized boolean serves(ProcessHandle watched) {
-        boolean isStarting = status instanceof NodeStatus.Starting;
+        boolean isStarting = status instanceof ProcessState.Starting;
         if (!watched.isAlive() || asked || !isStarting) {
             return false;
         }
-        become(new NodeStatus.Running(watched.pid()));
+        become(new ProcessState.Running(watched.pid()));
         return true;
     }
 
@@ -392,19 +392,19 @@ final class NodeProcess {
         unguard();
         process = Optional.empty();
         if (asked) {
-            become(new NodeStatus.Stopped());
+            become(new ProcessState.Stopped());
             events.accept(new ClusterEvent.Stopped(member.name()));
         } else {
-            fail(new NodeStatus.Failed(held.exitCode(), log.lastLines()));
+            fail(new ProcessState.Failed(held.exitCode(), log.lastLines()));
         }
     }
 
-    private void fail(NodeStatus.Failed failed) {
+    private void fail(ProcessState.Failed failed) {
         become(failed);
         events.accept(new ClusterEvent.Died(member.name(), failed.exitCode(), failed.lastLogLines()));
     }
 
-    private synchronized void become(NodeStatus next) {
+    private synchronized void become(ProcessState next) {
         status = next;
         notifyAll();
     }

@@ -7,6 +7,13 @@ import java.util.Optional;
 /** An order to the owner of a local cluster. Immutable. */
 public sealed interface Order {
 
+    /** Executes commands. Thread-safe. */
+    @FunctionalInterface
+    interface Receiver {
+        /** Blocks until the command has completed. The result and the exception's message are sentences for the user. */
+        String carryOut(Order order) throws ClusterException, InterruptedException;
+    }
+
     /**
      * Starts members that do not run, all of them before it waits for any: one alone may not be able to serve.
      *
@@ -35,6 +42,9 @@ public sealed interface Order {
 
     /** Lets a paused member go on. */
     record Resume(String member) implements Order {}
+
+    /** Transfers leadership to a member, and waits until it is the leader. */
+    record Lead(String member) implements Order {}
 
     /** Loses all messages between a member and the others, for a time. */
     record Isolate(String member, Duration lasting) implements Order {}

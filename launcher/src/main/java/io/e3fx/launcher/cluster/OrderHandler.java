@@ -10,7 +10,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 /** Carries out orders on a cluster that this process owns, and reports the result of each. Thread-safe. */
-final class OrderHandler {
+final class OrderHandler implements Order.Receiver {
 
     /** The answer to an order that ends the cluster. */
     static final String ALL_STOPPED = "all members are stopped; the data is kept";
@@ -19,13 +19,11 @@ final class OrderHandler {
     private static final Duration READY_DEADLINE = Duration.ofMinutes(2);
 
     private final LocalCluster cluster;
-    private final FaultOrders faults;
     private final CountDownLatch down = new CountDownLatch(1);
     private final Map<String, Thread> delayedStarts = new ConcurrentHashMap<>();
 
     OrderHandler(LocalCluster cluster) {
         this.cluster = cluster;
-        this.faults = new FaultOrders(cluster);
     }
 
     /** Ends all waits. */
@@ -43,13 +41,8 @@ final class OrderHandler {
         return down.await(timeout.toNanos(), TimeUnit.NANOSECONDS);
     }
 
-    /**
-     * Carries out an order.
-     *
-     * @return the result, as a sentence for the user
-     * @throws ClusterException when it was not possible, with a sentence too
-     */
-    String carryOut(Order order) throws ClusterException, InterruptedException {
+    @Override
+    public String carryOut(Order order) throws ClusterException, InterruptedException {
         return switch (order) {
             case Order.Start(var names) -> start(names);
             case Order.StartAfter(var member, var delay) -> {
@@ -57,37 +50,33 @@ final class OrderHandler {
                 yield member + " starts in " + TimeSpan.format(delay);
             }
             case Order.Stop(var member) -> {
-                cluster.stop(member);
+                cluster.member(member).stop(MembersShutdown.DEADLINE);
                 yield member + " is stopped";
             }
             case Order.Kill(var member) -> {
-                cluster.kill(member);
+                cluster.member(member).kill();
                 yield member + " was killed";
             }
             case Order.Pause(var member) -> {
-                cluster.pause(member);
+                cluster.member(member).pause();
                 yield member + " is paused";
             }
             case Order.Resume(var member) -> {
-                cluster.resume(member);
+                cluster.member(member).resume();
                 yield member + " was resumed";
             }
+            case Order.Lead(var member) -> lead(cluster.layout().member(member));
             case Order.Isolate(var member, var lasting) -> {
-                faults.isolate(member, lasting);
+                admin(member).isolate(lasting);
+                cluster.happened(new ClusterEvent.Isolated(member, lasting));
                 yield member + " is isolated for " + TimeSpan.format(lasting);
             }
             case Order.Slow(var member, var by, var lasting) -> {
-                faults.slow(member, by, lasting);
+                admin(member).slow(by, lasting);
+                cluster.happened(new ClusterEvent.Slowed(member, by, lasting));
                 yield member + " is slowed by " + TimeSpan.format(by) + " for " + TimeSpan.format(lasting);
             }
-            case Order.Heal(var member) -> {
-                if (member.isPresent()) {
-                    faults.heal(member.get());
-                } else {
-                    faults.healAll();
-                }
-                yield member.map(name -> name + " is healed").orElse("all members are healed");
-            }
+            case Order.Heal(var member) -> member.isPresent() ? heal(member.get()) : healAll();
             case Order.Add(var name) -> {
                 String member = cluster.changes().add(name);
                 yield member + " is ready at " + cluster.layout().member(member).endpoint();
@@ -107,6 +96,40 @@ final class OrderHandler {
                 yield ALL_STOPPED;
             }
         };
+    }
+
+    static String lead(MemberLayout member) throws ClusterException, InterruptedException {
+        MemberAdmin.of(member).lead();
+        return member.name() + " is the leader";
+    }
+
+    private String heal(String member) throws ClusterException, InterruptedException {
+        admin(member).heal();
+        cluster.happened(new ClusterEvent.Healed(member));
+        return member + " is healed";
+    }
+
+    private String healAll() throws ClusterException, InterruptedException {
+        List<String> problems = new ArrayList<>();
+        for (NodeProcess process : cluster.all()) {
+            if (process.isRunning()) {
+                try {
+                    var _ = heal(process.member().name());
+                } catch (ClusterException e) {
+                    problems.add(e.getMessage());
+                }
+            }
+        }
+        if (!problems.isEmpty()) {
+            throw new ClusterException(String.join("; ", problems));
+        }
+        return "all members are healed";
+    }
+
+    private MemberAdmin admin(String member) throws ClusterException {
+        NodeProcess process = cluster.member(member);
+        process.requireAwake();
+        return MemberAdmin.of(process.member());
     }
 
     private void startAfter(String name, Duration delay) {

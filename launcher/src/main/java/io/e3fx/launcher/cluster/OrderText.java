@@ -26,6 +26,7 @@ final class OrderText {
             case Order.Remove(var member) -> "remove " + member;
             case Order.Wipe(var member) -> "wipe " + member;
             case Order.Down() -> "down";
+            case Order.Lead _ -> throw new IllegalArgumentException("not a command for the owner: " + order);
         };
     }
 

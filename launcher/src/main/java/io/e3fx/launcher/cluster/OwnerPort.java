@@ -41,24 +41,17 @@ final class OwnerPort implements AutoCloseable {
     /** The most orders at a time; further ones are turned away. */
     private static final int MOST_AT_ONCE = 16;
 
-    /** Carries out an order. */
-    @FunctionalInterface
-    interface Desk {
-        /** Returns the result as a sentence; the exception's message is a sentence, too. */
-        String carryOut(Order order) throws ClusterException, InterruptedException;
-    }
-
     private final ClusterFiles files;
-    private final Desk desk;
+    private final Order.Receiver receiver;
     private final String secret;
     private final Semaphore free = new Semaphore(MOST_AT_ONCE);
     private final ServerSocket socket;
     private final Thread listener = Thread.ofVirtual().name("orders").unstarted(this::listen);
 
     /** Creates it; {@link #open} begins to listen. */
-    OwnerPort(ClusterFiles files, Desk desk) throws IOException {
+    OwnerPort(ClusterFiles files, Order.Receiver receiver) throws IOException {
         this.files = files;
-        this.desk = desk;
+        this.receiver = receiver;
         byte[] random = new byte[SECRET_BYTES];
         new SecureRandom().nextBytes(random);
         this.secret = HexFormat.of().formatHex(random);
@@ -142,7 +135,7 @@ final class OwnerPort implements AutoCloseable {
 
     private String answer(String words) {
         try {
-            return OK + (words.equals(GREETING) ? GREETING : desk.carryOut(OrderText.parse(words)));
+            return OK + (words.equals(GREETING) ? GREETING : receiver.carryOut(OrderText.parse(words)));
         } catch (ClusterException | RuntimeException e) {
             return ERROR + (e.getMessage() == null ? e.toString() : e.getMessage());
         } catch (InterruptedException e) {

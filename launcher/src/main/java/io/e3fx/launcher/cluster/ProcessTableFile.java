@@ -26,7 +26,7 @@ final class ProcessTableFile {
             case ClusterEvent.ProcessFound(var member, var pid) -> began(member, pid);
             case ClusterEvent.Stopped(var member) -> ended(member, new End(true, OptionalInt.empty()));
             case ClusterEvent.Died(var member, var exitCode, var lastLogLines) ->
-                ended(member, new End(false, exitCode, new NodeStatus.Failed(exitCode, lastLogLines).lastWords()));
+                ended(member, new End(false, exitCode, new ProcessState.Failed(exitCode, lastLogLines).lastWords()));
             case ClusterEvent.PortShifted _,
                     ClusterEvent.PortsOfOther _,
                     ClusterEvent.PortsChosen _,

@@ -8,7 +8,7 @@ import io.e3fx.launcher.cluster.ClusterStatus;
 import io.e3fx.launcher.cluster.KnownCluster;
 import io.e3fx.launcher.cluster.MemberAdmin;
 import io.e3fx.launcher.cluster.MemberLayout;
-import io.e3fx.launcher.cluster.MemberState;
+import io.e3fx.launcher.cluster.ProcessState;
 import io.e3fx.launcher.cluster.StorageStatus;
 import io.e3fx.launcher.experiment.Outcome.Reason;
 import io.e3fx.launcher.experiment.Outcome.Rejected;
@@ -37,7 +37,7 @@ final class Preflight {
         List<String> down = new ArrayList<>();
         List<String> faulty = new ArrayList<>();
         for (ClusterStatus.Sighted one : seen.members()) {
-            if (!(one.state() instanceof MemberState.Up)) {
+            if (!(one.state() instanceof ProcessState.Up)) {
                 down.add(one.member().name());
             } else if (new MemberAdmin(one.member(), ClientLimits.defaults())
                     .faults()

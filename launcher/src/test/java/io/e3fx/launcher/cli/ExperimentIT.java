@@ -10,8 +10,8 @@ import io.e3fx.launcher.cluster.LocalCluster;
 import io.e3fx.launcher.cluster.MemberAdmin;
 import io.e3fx.launcher.cluster.MemberLayout;
 import io.e3fx.launcher.cluster.NodeRuntime;
-import io.e3fx.launcher.cluster.NodeStatus;
 import io.e3fx.launcher.cluster.Order;
+import io.e3fx.launcher.cluster.ProcessState;
 import io.e3fx.launcher.experiment.Experiment;
 import io.e3fx.launcher.experiment.ExperimentRun;
 import io.e3fx.launcher.experiment.Outcome;
@@ -89,7 +89,7 @@ class ExperimentIT {
 
     @Test
     void leavesAClusterWithAnotherFaultAlone() throws Exception {
-        cluster.carryOut(new Order.Slow("etcd2", Duration.ofMillis(1), Duration.ofMinutes(5)));
+        cluster.orders().carryOut(new Order.Slow("etcd2", Duration.ofMillis(1), Duration.ofMinutes(5)));
         try {
             CommandRun ran = run("kill-leader");
 
@@ -97,7 +97,7 @@ class ExperimentIT {
             assertThat(ran.err()).contains("a fault is active on etcd2");
             assertThat(known.look().quorum().running()).isEqualTo(3);
         } finally {
-            cluster.carryOut(new Order.Heal(Optional.empty()));
+            cluster.orders().carryOut(new Order.Heal(Optional.empty()));
         }
     }
 
@@ -124,12 +124,12 @@ class ExperimentIT {
     @Test
     void theOwnerRestartsAMemberThatAKilledExperimentLeftDown() throws Exception {
         assertThat(cluster.quorum().running()).isEqualTo(3);
-        cluster.kill("etcd3");
+        cluster.orders().carryOut(new Order.Kill("etcd3"));
         assertThat(run("kill-leader").err()).contains("stopped or paused: etcd3");
 
         known.give(new Order.StartAfter("etcd3", Duration.ofMillis(100)), NodeRuntime.find());
 
-        ClusterFixture.await("restarted", PATIENCE, () -> cluster.status("etcd3") instanceof NodeStatus.Running);
+        ClusterFixture.await("restarted", PATIENCE, () -> cluster.status("etcd3") instanceof ProcessState.Running);
     }
 
     private static void assertNoFaults() throws InterruptedException {

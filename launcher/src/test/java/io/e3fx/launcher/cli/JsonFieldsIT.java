@@ -9,6 +9,7 @@ import io.e3fx.launcher.cluster.ClusterFixture;
 import io.e3fx.launcher.cluster.LocalCluster;
 import io.e3fx.launcher.cluster.MemberLayout;
 import io.e3fx.launcher.cluster.NodeRuntime;
+import io.e3fx.launcher.cluster.Order;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.URI;
@@ -57,7 +58,7 @@ class JsonFieldsIT {
             AuthIT.enableAuth(cluster.layout().members().getFirst(), "v3");
             slowOne(cluster.layout().members());
             look();
-            cluster.kill("etcd2");
+            cluster.orders().carryOut(new Order.Kill("etcd2"));
             failToStart(cluster, "etcd2");
             assertThat(CommandRun.of(home, "pause", "etcd3").status()).isZero();
             look();

@@ -10,6 +10,7 @@ import io.e3fx.launcher.cluster.ClusterFixture;
 import io.e3fx.launcher.cluster.LocalCluster;
 import io.e3fx.launcher.cluster.MemberLayout;
 import io.e3fx.launcher.cluster.NodeRuntime;
+import io.e3fx.launcher.cluster.Order;
 import io.etcd.jetcd.ByteSequence;
 import io.etcd.jetcd.Client;
 import io.etcd.jetcd.Election;
@@ -150,7 +151,7 @@ class JetcdIT {
             }
             write(writing, 0, 10);
             awaitKeys(seen, 10);
-            cluster.kill(leader.name());
+            cluster.orders().carryOut(new Order.Kill(leader.name()));
             write(writing, 10, 20);
             cluster.start(leader.name());
             awaitKeys(seen, 20);

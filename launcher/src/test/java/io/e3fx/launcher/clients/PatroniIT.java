@@ -17,6 +17,7 @@ import io.e3fx.launcher.cluster.ClusterFixture;
 import io.e3fx.launcher.cluster.LocalCluster;
 import io.e3fx.launcher.cluster.MemberLayout;
 import io.e3fx.launcher.cluster.NodeRuntime;
+import io.e3fx.launcher.cluster.Order;
 import io.e3fx.messages.KeyValue;
 import io.e3fx.messages.RangeRequest;
 import java.io.IOException;
@@ -144,7 +145,7 @@ class PatroniIT {
     /** All the time while we elect and until the lease has been renewed again and again, its leader leads and writes. */
     private void keepsItsLeaderWhileOursIsKilled(Scene scene) throws Exception {
         String victim = ourLeader(scene.client()).orElseThrow();
-        scene.cluster().kill(victim);
+        scene.cluster().orders().carryOut(new Order.Kill(victim));
         took("our next leader", ClusterFixture.PATIENCE, () -> {
             write(scene.one());
             return ourLeader(scene.client())

@@ -152,10 +152,10 @@ class ClusterOpeningTest {
             try (ServerSocket _ = listen(port)) {
                 cluster.start();
 
-                assertThat(cluster.status("etcd1")).isInstanceOf(NodeStatus.Failed.class);
+                assertThat(cluster.status("etcd1")).isInstanceOf(ProcessState.Failed.class);
                 assertThat(cluster.status("etcd2"))
                         .isInstanceOfSatisfying(
-                                NodeStatus.Failed.class,
+                                ProcessState.Failed.class,
                                 failed -> assertThat(failed.sentence("etcd2"))
                                         .isEqualTo("etcd2 could not be started: peer port " + port
                                                 + " is also assigned to cluster 'twin', which is using it, and a member cannot change"

@@ -52,7 +52,7 @@ class KeptRunningIT {
     void membersThatAreToStayAreTakenOverByTheNextOwner() throws Exception {
         try (V2Client client = new V2Client(cluster.layout().endpoints())) {
             client.set("/kept", "yes");
-            List<NodeStatus> before = statuses();
+            List<ProcessState> before = statuses();
             cluster.keepRunning();
             cluster.close();
 
@@ -67,10 +67,10 @@ class KeptRunningIT {
                     .hasSize(3);
             assertThat(events).noneMatch(ClusterEvent.PortShifted.class::isInstance);
 
-            cluster.kill("etcd2");
-            assertThat(cluster.status("etcd2")).isInstanceOf(NodeStatus.Failed.class);
+            cluster.orders().carryOut(new Order.Kill("etcd2"));
+            assertThat(cluster.status("etcd2")).isInstanceOf(ProcessState.Failed.class);
             client.set("/kept", "by two");
-            assertThat(cluster.carryOut(new Order.Start(List.of("etcd2"))))
+            assertThat(cluster.orders().carryOut(new Order.Start(List.of("etcd2"))))
                     .startsWith("etcd2 is ready at http://127.0.0.1:");
         }
     }
@@ -80,7 +80,7 @@ class KeptRunningIT {
         OwnerLink link = OwnerLink.find(new ClusterFiles(folder)).orElseThrow();
 
         assertThat(link.give(new Order.Kill("etcd3"))).contains("etcd3 was killed");
-        assertThat(cluster.status("etcd3")).isInstanceOf(NodeStatus.Failed.class);
+        assertThat(cluster.status("etcd3")).isInstanceOf(ProcessState.Failed.class);
         assertThat(link.give(new Order.Start(List.of("etcd3"))))
                 .contains(
                         "etcd3 is ready at " + cluster.layout().member("etcd3").endpoint());
@@ -99,7 +99,7 @@ class KeptRunningIT {
                         + cluster.layout().member("etcd3").endpoint());
         assertThat(link.give(new Order.Down())).contains("all members are stopped; the data is kept");
         cluster.awaitDown();
-        assertThat(statuses()).containsOnly(new NodeStatus.Stopped());
+        assertThat(statuses()).containsOnly(new ProcessState.Stopped());
     }
 
     @Test
@@ -108,29 +108,29 @@ class KeptRunningIT {
         MemberLayout member = cluster.layout().member("etcd1");
         ClientLimits impatient = ClientLimits.defaults().withTimeouts(Duration.ofSeconds(1), Duration.ofSeconds(1));
         try (V2Client client = new V2Client(List.of(member.endpoint()), impatient)) {
-            cluster.pause("etcd1");
-            assertThat(cluster.status("etcd1")).isInstanceOf(NodeStatus.Paused.class);
+            cluster.orders().carryOut(new Order.Pause("etcd1"));
+            assertThat(cluster.status("etcd1")).isInstanceOf(ProcessState.Paused.class);
             assertThatThrownBy(() -> client.get("/")).isInstanceOf(EtcdException.class);
 
             cluster.keepRunning();
             cluster.close();
             cluster = LocalCluster.open(folder, NodeRuntime.find(), events::add);
-            assertThat(cluster.status("etcd1")).isInstanceOf(NodeStatus.Paused.class);
+            assertThat(cluster.status("etcd1")).isInstanceOf(ProcessState.Paused.class);
 
-            cluster.resume("etcd1");
+            cluster.orders().carryOut(new Order.Resume("etcd1"));
             cluster.awaitReady(PATIENCE);
             assertThat(client.get("/").value().isDirectory()).isTrue();
 
-            cluster.pause("etcd1");
-            cluster.stop("etcd1");
-            assertThat(cluster.status("etcd1")).isEqualTo(new NodeStatus.Stopped());
+            cluster.orders().carryOut(new Order.Pause("etcd1"));
+            cluster.orders().carryOut(new Order.Stop("etcd1"));
+            assertThat(cluster.status("etcd1")).isEqualTo(new ProcessState.Stopped());
         }
     }
 
     @Test
     void aProcessWithTheSameNumberIsNotTakenForAMember() throws Exception {
         cluster.keepRunning();
-        cluster.stop("etcd2");
+        cluster.orders().carryOut(new Order.Stop("etcd2"));
         cluster.close();
         ClusterFiles files = new ClusterFiles(folder);
         ProcessIdentity self = ProcessIdentity.of(ProcessHandle.current());
@@ -140,10 +140,10 @@ class KeptRunningIT {
 
         cluster = LocalCluster.open(folder, NodeRuntime.find(), events::add);
 
-        assertThat(cluster.status("etcd2")).isEqualTo(new NodeStatus.Stopped());
+        assertThat(cluster.status("etcd2")).isEqualTo(new ProcessState.Stopped());
     }
 
-    private List<NodeStatus> statuses() {
+    private List<ProcessState> statuses() {
         return cluster.layout().members().stream()
                 .map(member -> cluster.status(member.name()))
                 .toList();

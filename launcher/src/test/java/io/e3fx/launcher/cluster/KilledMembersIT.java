@@ -47,12 +47,12 @@ class KilledMembersIT {
             ClusterFixture.await("some writes", PATIENCE, () -> acknowledged.size() > 200);
 
             for (String victim : VICTIMS) {
-                NodeStatus.Running running = (NodeStatus.Running) cluster.status(victim);
+                ProcessState.Running running = (ProcessState.Running) cluster.status(victim);
                 ProcessHandle.of(running.pid()).orElseThrow().destroyForcibly();
             }
             for (String victim : VICTIMS) {
                 ClusterFixture.await(
-                        victim + " is dead", PATIENCE, () -> cluster.status(victim) instanceof NodeStatus.Failed);
+                        victim + " is dead", PATIENCE, () -> cluster.status(victim) instanceof ProcessState.Failed);
             }
             int before = acknowledged.size();
             for (String victim : VICTIMS) {

@@ -128,7 +128,7 @@ class LeftBehindTest {
                     "the second one sees it",
                     Duration.ofSeconds(10),
                     () -> second.stream().anyMatch(ClusterEvent.Died.class::isInstance));
-            assertThat(cluster.status("etcd1")).isInstanceOf(NodeStatus.Failed.class);
+            assertThat(cluster.status("etcd1")).isInstanceOf(ProcessState.Failed.class);
         }
         assertThat(first).noneMatch(ClusterEvent.Died.class::isInstance);
     }

@@ -97,7 +97,7 @@ class LocalClusterIT {
                 PATIENCE,
                 () -> !events(ClusterEvent.Died.class).isEmpty());
         assertThat(events(ClusterEvent.Died.class).getFirst().exitCode()).isEqualTo(KILLED);
-        assertThat(cluster.status("etcd2")).isInstanceOf(NodeStatus.Failed.class);
+        assertThat(cluster.status("etcd2")).isInstanceOf(ProcessState.Failed.class);
         try (V2Client client = client(cluster.layout().members().getFirst())) {
             client.set("/while/away", "yes");
         }
@@ -120,15 +120,15 @@ class LocalClusterIT {
     void singleMembersAreStoppedKilledAndStartedAgain() throws Exception {
         startAll();
 
-        cluster.stop("etcd1");
-        assertThat(cluster.status("etcd1")).isEqualTo(new NodeStatus.Stopped());
+        cluster.orders().carryOut(new Order.Stop("etcd1"));
+        assertThat(cluster.status("etcd1")).isEqualTo(new ProcessState.Stopped());
         cluster.start("etcd1");
         cluster.awaitReady(PATIENCE);
 
-        cluster.kill("etcd3");
+        cluster.orders().carryOut(new Order.Kill("etcd3"));
         assertThat(cluster.status("etcd3"))
                 .isInstanceOfSatisfying(
-                        NodeStatus.Failed.class, f -> assertThat(f.exitCode()).isEqualTo(KILLED));
+                        ProcessState.Failed.class, f -> assertThat(f.exitCode()).isEqualTo(KILLED));
         cluster.start("etcd3");
         cluster.awaitReady(PATIENCE);
     }
@@ -169,7 +169,7 @@ class LocalClusterIT {
     void aMemberThatCannotStartIsExplainedWhileTheOthersServeAndComesBackWiped() throws Exception {
         startAll();
         ClusterFixture.fillLog(cluster.layout().endpoints());
-        cluster.stop("etcd3");
+        cluster.orders().carryOut(new Order.Stop("etcd3"));
         ClusterFixture.damageLog(cluster.layout().member("etcd3").dataDirectory());
 
         startAll();
@@ -177,7 +177,7 @@ class LocalClusterIT {
         assertThat(cluster.quorum()).isEqualTo(new Quorum(3, 2));
         assertThat(cluster.status("etcd3"))
                 .isInstanceOfSatisfying(
-                        NodeStatus.Failed.class,
+                        ProcessState.Failed.class,
                         failed -> assertThat(failed.explain(cluster.layout().member("etcd3")))
                                 .startsWith("etcd3 exited with status 1: ")
                                 .endsWith("(log: " + folder.resolve("etcd3.log") + ")")
@@ -186,7 +186,7 @@ class LocalClusterIT {
             client.set("/with/two", "yes");
         }
 
-        assertThat(cluster.carryOut(new Order.Wipe("etcd3"))).startsWith("etcd3 was wiped and has rejoined");
+        assertThat(cluster.orders().carryOut(new Order.Wipe("etcd3"))).startsWith("etcd3 was wiped and has rejoined");
 
         try (V2Client client = client(cluster.layout().member("etcd3"))) {
             awaitValue(client, "/with/two", "yes");
@@ -204,11 +204,11 @@ class LocalClusterIT {
 
         cluster.awaitReady(Duration.ofSeconds(1));
 
-        assertThat(cluster.status("etcd3")).isEqualTo(new NodeStatus.Starting(slow));
+        assertThat(cluster.status("etcd3")).isEqualTo(new ProcessState.Starting(slow));
         ClusterFixture.fillLog(List.of(cluster.layout().members().getFirst().endpoint()));
         Signals.resume(slow);
         cluster.awaitReady(PATIENCE);
-        assertThat(cluster.status("etcd3")).isEqualTo(new NodeStatus.Running(slow));
+        assertThat(cluster.status("etcd3")).isEqualTo(new ProcessState.Running(slow));
     }
 
     @Test
@@ -224,12 +224,12 @@ class LocalClusterIT {
 
             assertThat(cluster.quorum().sentence())
                     .isEqualTo("1 of 3 members running; without a quorum, reads and writes fail");
-            assertThat(cluster.status("etcd1")).isInstanceOf(NodeStatus.Starting.class);
-            assertThat(cluster.carryOut(new Order.Start(List.of("etcd1"))))
+            assertThat(cluster.status("etcd1")).isInstanceOf(ProcessState.Starting.class);
+            assertThat(cluster.orders().carryOut(new Order.Start(List.of("etcd1"))))
                     .isEqualTo("etcd1 is running; " + cluster.quorum().sentence());
         }
 
-        assertThat(cluster.carryOut(new Order.Start(List.of("etcd2", "etcd3"))))
+        assertThat(cluster.orders().carryOut(new Order.Start(List.of("etcd2", "etcd3"))))
                 .contains("etcd2 is ready at ", "etcd3 is ready at ");
     }
 
@@ -243,12 +243,7 @@ class LocalClusterIT {
     }
 
     private long pid(String member) {
-        return switch (cluster.status(member)) {
-            case NodeStatus.Running running -> running.pid();
-            case NodeStatus.Starting starting -> starting.pid();
-            case NodeStatus.Paused paused -> paused.pid();
-            case NodeStatus.Stopped _, NodeStatus.Failed _ -> throw new AssertionError("not running: " + member);
-        };
+        return cluster.status(member).processId().orElseThrow(() -> new AssertionError("not running: " + member));
     }
 
     private static V2Client client(MemberLayout member) {

@@ -39,7 +39,7 @@ class LocalClusterTest {
                 .isThrownBy(() -> cluster.start("etcd2"))
                 .withMessageContaining("closed");
         assertThat(cluster.layout().members())
-                .allSatisfy(member -> assertThat(cluster.status(member.name())).isEqualTo(new NodeStatus.Stopped()));
+                .allSatisfy(member -> assertThat(cluster.status(member.name())).isEqualTo(new ProcessState.Stopped()));
     }
 
     @Test
@@ -54,7 +54,7 @@ class LocalClusterTest {
             assertThatExceptionOfType(ClusterException.class)
                     .isThrownBy(process::start)
                     .withMessageContaining("closed");
-            assertThat(process.status()).isEqualTo(new NodeStatus.Stopped());
+            assertThat(process.status()).isEqualTo(new ProcessState.Stopped());
             assertThat(events).isEmpty();
         } finally {
             cluster.close();

@@ -123,7 +123,7 @@ class MemberChangesIT {
             assertThat(client.members().value()).hasSize(names.length);
         }
         for (String name : names) {
-            assertThat(cluster.status(name)).isInstanceOf(NodeStatus.Running.class);
+            assertThat(cluster.status(name)).isInstanceOf(ProcessState.Running.class);
             assertThat(Files.exists(cluster.layout().member(name).dataDirectory()))
                     .isTrue();
         }

@@ -4,32 +4,37 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 
-/** The state of a member's process, as far as its owner knows. Immutable. */
-public sealed interface NodeStatus {
+/** The state of a local member's process. Immutable. */
+public sealed interface ProcessState {
 
-    /** No process: never started, or ended because it was asked to. */
-    record Stopped() implements NodeStatus {}
+    /** Absent if there is no process. */
+    default Optional<Long> processId() {
+        return switch (this) {
+            case Up up -> Optional.of(up.pid());
+            case Paused(long pid) -> Optional.of(pid);
+            case Stopped _, Failed _ -> Optional.empty();
+        };
+    }
 
-    /**
-     * The process runs and does not serve yet.
-     *
-     * @param pid its process ID
-     */
-    record Starting(long pid) implements NodeStatus {}
+    /** The process was never started, or exited on request or with its owner. */
+    record Stopped() implements ProcessState {}
 
-    /**
-     * The process runs and was in touch with a leader.
-     *
-     * @param pid its process ID
-     */
-    record Running(long pid) implements NodeStatus {}
+    /** The process exists and is not paused. Only its owner distinguishes the cases; other processes see {@link Running}. */
+    sealed interface Up extends ProcessState {
+        long pid();
+    }
 
-    /**
-     * The process is there, but the system gives it no time until it is resumed.
-     *
-     * @param pid its process ID
-     */
-    record Paused(long pid) implements NodeStatus {}
+    /** The member has not been ready since it was started or resumed. */
+    record Starting(long pid) implements Up {}
+
+    /** The member may have lost its leader since it started: poll it to learn whether it is ready. */
+    record Running(long pid) implements Up {}
+
+    /** The app has requested a stop or a kill, which has not completed. */
+    record Stopping(long pid) implements Up {}
+
+    /** The process is suspended (SIGSTOP). */
+    record Paused(long pid) implements ProcessState {}
 
     /**
      * The process ended without being asked, or could not be started.
@@ -39,7 +44,7 @@ public sealed interface NodeStatus {
      * @param lastLogLines the end of what it wrote
      * @param obstacle what kept it from being started, if that is known
      */
-    record Failed(OptionalInt exitCode, List<String> lastLogLines, Optional<Refusal> obstacle) implements NodeStatus {
+    record Failed(OptionalInt exitCode, List<String> lastLogLines, Optional<Refusal> obstacle) implements ProcessState {
         /** The exit status of a process that could not be started, as shells have it. */
         static final int NOT_STARTED = 127;
 

@@ -6,7 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.e3fx.app.compare.MergeProgress;
-import io.e3fx.app.session.Format1Files;
+import io.e3fx.app.session.RecordedFiles;
+import io.e3fx.json.JsonObject;
 import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
@@ -15,11 +16,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class DraftFilesTest {
 
@@ -30,10 +35,10 @@ class DraftFilesTest {
 
     @Test
     void draftsOfFormat1AreReadAndCanBeSavedAndRemoved(@TempDir Path recorded) throws Exception {
-        Format1Files.copy("drafts", recorded);
+        RecordedFiles.copy("format-1/drafts", recorded);
         DraftFiles files = new DraftFiles(recorded, DraftLimits.DEFAULTS);
         List<Draft> drafts = files.load().drafts();
-        assertThat(drafts).extracting(Draft::key).containsExactlyInAnyOrderElementsOf(Format1Files.KEYS);
+        assertThat(drafts).extracting(Draft::key).containsExactlyInAnyOrderElementsOf(RecordedFiles.KEYS);
         for (Draft draft : drafts) {
             assertThat(draft.base().value()).contains(Bytes.of("old \u00fc"));
             assertThat(draft.base().modRevision()).isEqualTo(7);
@@ -45,6 +50,30 @@ class DraftFilesTest {
             files.remove(draft);
         }
         assertThat(recorded).isEmptyDirectory();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"format-1/all-fields/drafts, 1", "format-2/drafts, 9"})
+    void recordedDraftsLoseNoFieldAndKeepTheirFiles(
+            String recording, int count, @TempDir Path recorded, @TempDir Path saved) throws Exception {
+        RecordedFiles.copy(recording, recorded);
+        List<Path> originals;
+        try (Stream<Path> all = Files.list(recorded)) {
+            originals = all.toList();
+        }
+
+        for (Draft draft : new DraftFiles(recorded, DraftLimits.DEFAULTS).load().drafts()) {
+            new DraftFiles(saved, DraftLimits.DEFAULTS).save(draft);
+        }
+
+        assertThat(originals).hasSize(count);
+        for (Path original : originals) {
+            Map<String, Object> expected =
+                    new HashMap<>(JsonObject.parse(Files.readString(original)).fields());
+            expected.remove("version");
+            String written = Files.readString(saved.resolve(original.getFileName()));
+            assertThat(JsonObject.parse(written).fields()).containsAllEntriesOf(expected);
+        }
     }
 
     @Test

@@ -7,15 +7,17 @@ import io.e3fx.app.connect.ConnectForm;
 import io.e3fx.app.connect.Connection;
 import io.e3fx.app.connect.ConnectionsJson;
 import io.e3fx.app.keys.ColumnWidths;
-import io.e3fx.app.session.Format1Files;
+import io.e3fx.app.session.RecordedFiles;
 import io.e3fx.app.session.WriteCaution;
 import io.e3fx.app.tabs.OpenTabs;
+import io.e3fx.json.JsonObject;
 import io.e3fx.launcher.client.ApiVersion;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.tls.TlsFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -61,21 +63,55 @@ class SettingsFileTest {
 
     @Test
     void tabsAndBookmarksOfFormat1AreReadAndSurviveASave(@TempDir Path recorded) throws Exception {
-        Format1Files.copy("", recorded);
+        RecordedFiles.copy("format-1", recorded);
         SettingsFile file = new SettingsFile(recorded);
         Settings settings = file.load().settings();
         OpenTabs tabs = settings.clusters().tabs().get("cdf818194e3a8c32-v3");
         assertThat(tabs.paths())
-                .startsWith(Format1Files.KEYS_IN_SETTINGS.toArray(Key[]::new))
+                .startsWith(RecordedFiles.KEYS_IN_SETTINGS.toArray(Key[]::new))
                 .endsWith(Key.ROOT);
         assertThat(tabs.shown()).contains(Key.of("foo"));
         assertThat(settings.clusters().marks().get("cdf818194e3a8c32-v3"))
                 .isEqualTo(new KnownClusters.Marks(
-                        Format1Files.KEYS_IN_SETTINGS, Format1Files.KEYS_IN_SETTINGS.reversed()));
-        Settings more =
-                settings.with(settings.clusters().with("other", new KnownClusters.Marks(Format1Files.KEYS, List.of())));
+                        RecordedFiles.KEYS_IN_SETTINGS, RecordedFiles.KEYS_IN_SETTINGS.reversed()));
+        Settings more = settings.with(
+                settings.clusters().with("other", new KnownClusters.Marks(RecordedFiles.KEYS, List.of())));
         file.save(more);
         assertThat(file.load().settings()).isEqualTo(more);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"format-1/all-fields", "format-2"})
+    void recordedSettingsAndConnectionsLoseNoField(String recording, @TempDir Path recorded) throws Exception {
+        RecordedFiles.copy(recording, recorded);
+        Path json = recorded.resolve("settings.json");
+        Map<String, Object> expected =
+                new HashMap<>(JsonObject.parse(Files.readString(json)).fields());
+        expected.remove("version");
+        // Whether the member cards were folded, which is no longer a setting.
+        expected.remove("members");
+        SettingsFile file = new SettingsFile(recorded);
+
+        Settings settings = file.load().settings();
+        file.save(settings);
+
+        assertThat(JsonObject.parse(Files.readString(json)).fields()).containsAllEntriesOf(expected);
+        assertThat(ConnectionsJson.parse(Files.readString(recorded.resolve("connections.json"))))
+                .hasSize(3)
+                .isEqualTo(settings.clusters().connections());
+    }
+
+    @Test
+    void readsTheKeysOfFormat2(@TempDir Path recorded) throws Exception {
+        RecordedFiles.copy("format-2", recorded);
+        assertThat(new SettingsFile(recorded)
+                        .load()
+                        .settings()
+                        .clusters()
+                        .marks()
+                        .values())
+                .containsExactly(
+                        new KnownClusters.Marks(RecordedFiles.KEYS, RecordedFiles.KEYS_IN_SETTINGS.reversed()));
     }
 
     @Test

@@ -8,10 +8,10 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The recorded settings and drafts of format 1. */
-public final class Format1Files {
+/** The recorded settings and drafts of formats 1 and 2. */
+public final class RecordedFiles {
 
-    /** The keys in them: one for each spelling that the format has. */
+    /** The keys in them: one for each spelling that format 1 has. */
     public static final List<Key> KEYS = List.of(
             Key.of("/config/db"),
             Key.of("foo"),
@@ -25,12 +25,11 @@ public final class Format1Files {
     /** Those in the settings; format 1 could not store the last two there. */
     public static final List<Key> KEYS_IN_SETTINGS = KEYS.subList(0, 6);
 
-    private Format1Files() {}
+    private RecordedFiles() {}
 
     /** Copies the files of a recorded folder. */
     public static void copy(String folder, Path target) throws IOException, URISyntaxException {
-        Path source =
-                Path.of(Format1Files.class.getResource("/format-1/" + folder).toURI());
+        Path source = Path.of(RecordedFiles.class.getResource("/" + folder).toURI());
         Files.createDirectories(target);
         try (Stream<Path> files = Files.list(source)) {
             for (Path file : files.filter(Files::isRegularFile).toList()) {

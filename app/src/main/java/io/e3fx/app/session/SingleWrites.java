@@ -14,6 +14,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.stream.Gatherers;
 
 /**
  * Applies a mutation without transactions, as the v2 API needs it: it creates the directories, sends the first write of every
@@ -21,6 +22,12 @@ import java.util.function.Consumer;
  * anything is deleted, and a moved value is always in at least one place. Used once.
  */
 public final class SingleWrites {
+
+    /**
+     * A lost response is resolved from the member's last 1,000 events, so the other writes must not get that far ahead of a
+     * stalled one.
+     */
+    private static final int MAX_WINDOW_WRITES = 250;
 
     private record Step(int groupIndex, Write write) {}
 
@@ -73,7 +80,9 @@ public final class SingleWrites {
         created.sort(parentsFirst);
         removed.sort(parentsFirst.reversed());
         InFlight.each(scheduler, created, 1, isStopped, this::send);
-        byPosition.forEach(phase -> InFlight.each(scheduler, phase, maxInFlight, isStopped, this::send));
+        byPosition.stream()
+                .flatMap(phase -> phase.stream().gather(Gatherers.windowFixed(MAX_WINDOW_WRITES)))
+                .forEachOrdered(window -> InFlight.each(scheduler, window, maxInFlight, isStopped, this::send));
         InFlight.each(scheduler, removed, 1, isStopped, this::send);
     }
 

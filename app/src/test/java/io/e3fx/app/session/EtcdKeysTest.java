@@ -4,20 +4,27 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
 import io.e3fx.app.fx.Texts;
+import io.e3fx.launcher.client.ApiVersion;
 import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.ClusterIdentity;
 import io.e3fx.launcher.client.Endpoint;
 import io.e3fx.launcher.client.Key;
+import io.e3fx.launcher.client.Mutation;
 import io.e3fx.launcher.client.Scheduler;
 import io.e3fx.launcher.client.Ttl;
 import io.e3fx.launcher.client.Write;
 import io.e3fx.launcher.client.v2.V2Client;
+import io.e3fx.testkit.SentRequest;
+import io.e3fx.testkit.TestKit;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class EtcdKeysTest {
@@ -51,6 +58,28 @@ class EtcdKeysTest {
                     .isInstanceOfSatisfying(
                             WriteResult.NotDone.class,
                             refused -> assertThat(refused.problem().details()).contains("binary keys or values"));
+        }
+    }
+
+    @Test
+    void resolvesAStalledV2WriteWhileTheRestOfTheMutationContinues() {
+        try (TestKit kit = new TestKit()) {
+            KitKeys keys = new KitKeys(kit, ApiVersion.V2);
+            Mutation mutation = new Mutation(IntStream.range(0, 1_100)
+                    .mapToObj(i -> Mutation.Group.of(new Write.Create(Key.of("/k" + i), Bytes.of("v"), Ttl.NONE)))
+                    .toList());
+            Queue<GroupWrite> results = new ConcurrentLinkedQueue<>();
+            var _ = keys.traffic().holdNextResponse(SentRequest::isWrite);
+
+            var _ = kit.clock().call(() -> {
+                keys.apply(mutation, 4, () -> false, results::addAll);
+                return results;
+            });
+
+            assertThat(results)
+                    .hasSize(1_100)
+                    .filteredOn(write -> !(write.result() instanceof WriteResult.Done))
+                    .isEmpty();
         }
     }
 

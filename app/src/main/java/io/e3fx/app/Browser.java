@@ -17,7 +17,7 @@ import javafx.stage.Window;
  */
 public final class Browser extends Application {
 
-    /** Names the folder for settings and clusters. */
+    /** The system property that overrides the folder for settings and clusters. */
     public static final String HOME_PROPERTY = "e3fx.home";
 
     private final Optional<Path> home =
@@ -25,10 +25,10 @@ public final class Browser extends Application {
     private SettingsFile.Loaded loaded = new SettingsFile.Loaded(Settings.defaults(), Optional.empty());
     private Optional<Path> newerSettings = Optional.empty();
 
-    /** Made by the toolkit. */
+    /** Called by JavaFX. */
     public Browser() {}
 
-    /** Reads what was saved last, before there is a window that would wait for it. */
+    /** Loads the settings before the window exists, so that the FX thread does not block on them. */
     @Override
     public void init() {
         loaded = Wiring.settingsFile(home).load();
@@ -43,12 +43,12 @@ public final class Browser extends Application {
         stage.setOnCloseRequest(request -> {
             request.consume();
             wiring.close(Platform::exit);
-            // An owned window that is still open when the toolkit ends can bring it down.
+            // JavaFX can crash if an owned window is still open when it exits.
             List.copyOf(Window.getWindows()).reversed().forEach(Window::hide);
         });
         wiring.window().show();
         loaded.damaged().ifPresent(wiring::tellDamagedSettings);
-        // There are no parameters unless the toolkit has launched this instance.
+        // getParameters() is null unless JavaFX launched this instance.
         Optional.ofNullable(getParameters())
                 .map(Parameters::getRaw)
                 .orElse(List.of())
@@ -56,7 +56,7 @@ public final class Browser extends Application {
         newerSettings.ifPresent(wiring::warnOfNewerSettings);
     }
 
-    /** Sets the language of all texts, the toolkit's too; numbers and times stay as the system has them. */
+    /** Sets the language of all text, including JavaFX's own. Number and time formats still follow the system. */
     private static void speak(Settings.Language language) {
         Locale formats = Locale.getDefault(Locale.Category.FORMAT);
         switch (language) {

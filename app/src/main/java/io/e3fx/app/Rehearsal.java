@@ -25,33 +25,33 @@ import javafx.stage.Stage;
 import javafx.util.Duration;
 
 /**
- * Uses the window for a moment as people do at first: starts a cluster, loads the samples, and looks at a key through both
- * APIs. The JVM notes which classes that takes; with these notes the window starts in half the time (packaging/start.sh).
+ * The training run for the AOT cache: starts a cluster, loads the samples, and opens a key through both APIs. The JVM
+ * records the classes that are loaded, and the cache halves the startup time (packaging/start.sh).
  */
 public final class Rehearsal extends Application {
 
     private static final Key KEY = Key.of("/config/checkout/database");
     private static final Duration PERIOD = Duration.millis(50);
 
-    /** A minute; the window starts without notes, too. */
+    /** Gives up after one minute; the app also starts without the cache. */
     private static final int MOST_PERIODS = 1_200;
 
-    /** A port that no other program expects, as are those behind it. */
+    /** The start of a port range that other programs are unlikely to use. */
     private static final int BASE_PORT = 41379;
 
     private static final int MEMBERS = 3;
 
     private final Queue<Step> steps = new ArrayDeque<>();
 
-    /** Made by the toolkit. */
+    /** Called by JavaFX. */
     public Rehearsal() {}
 
-    /** Needs an empty folder. The exit status is 1 when not all could be done. */
+    /** Takes an empty folder as its argument. Exits with status 1 if the steps do not finish in time. */
     public static void main(String[] arguments) {
         Application.launch(Rehearsal.class, arguments);
     }
 
-    /** Founds the cluster, lest the button take etcd's usual ports. */
+    /** Creates the cluster in advance, because the Start button would use etcd's default ports. */
     @Override
     public void init() throws ClusterException, InterruptedException {
         LocalClusterControl.found(

@@ -33,16 +33,16 @@ public final class Wiring {
     private final MainWindow window;
 
     /**
-     * The whole application in one stage.
+     * Builds the application in the given stage.
      *
-     * @param home holds settings and clusters; absent: the folders of the platform
-     * @param settings what was saved last, see {@link #settingsFile}
+     * @param home the folder for settings and clusters, or empty for the platform's defaults
+     * @param settings the settings loaded from {@link #settingsFile}
      */
     public Wiring(Stage stage, Optional<Path> home, Settings settings) {
         this(stage, home, settings, Environment.SYSTEM, FxMailbox.onPulse(), LocalClusterControl::new);
     }
 
-    /** The same with injected time, threads, network and local clusters. */
+    /** Builds the application with injected time, threads, network and local clusters. */
     Wiring(
             Stage stage,
             Optional<Path> home,
@@ -76,25 +76,22 @@ public final class Wiring {
         window = new MainWindow(stage, clusters, theme, memory, context);
     }
 
-    /** Where the settings are kept. */
     public static SettingsFile settingsFile(Optional<Path> home) {
         return new SettingsFile(home.orElseGet(Wiring::userSettings));
     }
 
-    /** The window. */
     public MainWindow window() {
         return window;
     }
 
-    /** The colours. */
     public Theme theme() {
         return theme;
     }
 
     /**
-     * Says that the settings could not be read.
+     * Warns that the settings could not be read.
      *
-     * @param kept where the file is now, for somebody who wants to mend it
+     * @param kept where the corrupt file was moved, so that the user can repair it
      */
     public void tellDamagedSettings(Path kept) {
         window.warn(Texts.load().get("settings.damaged", kept));
@@ -110,8 +107,8 @@ public final class Wiring {
     }
 
     /**
-     * Closes the window's connections; then, on another thread, stops the local clusters, unless they are to stay, and runs
-     * the action.
+     * Closes the window's connections. Then, on another thread, stops the local clusters that are not set to keep
+     * running, and runs {@code closed}.
      */
     public void close(Runnable closed) {
         window.close();

@@ -1,4 +1,4 @@
-/** The composition root of the desktop browser: it builds every object by constructor and owns start and end. */
+/** The composition root of the desktop app: it constructs every object and owns startup and shutdown. */
 @NullMarked
 package io.e3fx.app;
 

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.testfx.api.FxRobot;
 import org.testfx.framework.junit5.Start;
 
-/** Real members that go on when the application ends, and the next one, which finds them. */
+/** Real members keep running after the app exits, and the next launch adopts them. */
 @Timeout(300)
 @ExtendWith(FxExtension.class)
 @ExtendWith(DefaultPorts.class)
@@ -45,7 +45,7 @@ class AppKeptRunningIT {
     private Wiring wiring;
     private ToastLog toasts;
 
-    /** An application starts them, has them go on, and ends. */
+    /** Runs an app that starts the members, sets them to keep running, and exits. */
     @BeforeAll
     static void leaveMembersRunning() {
         known = new ClusterHome(home).cluster(ClusterHome.DEFAULT_CLUSTER);

@@ -119,7 +119,7 @@ class AppLocalClusterIT {
                 .contains("good evening");
 
         give(new Order.Down());
-        // The app has released it, so that the next command need not wait for that.
+        // The app has released the cluster, so the next command does not have to wait.
         assertThat(known().look().keeping()).isEqualTo(ClusterStatus.Keeping.NONE);
     }
 

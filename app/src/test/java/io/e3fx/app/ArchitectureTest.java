@@ -30,7 +30,7 @@ import javafx.application.Platform;
 @AnalyzeClasses(packages = "io.e3fx.app", importOptions = ImportOption.DoNotIncludeTests.class)
 class ArchitectureTest {
 
-    /** What each package uses of the others; the root and the shell use all. */
+    /** The allowed dependencies of each package. The root and shell packages may use all others. */
     private static final String USES = """
             fx:
             kubernetes:
@@ -193,7 +193,7 @@ class ArchitectureTest {
             .dependOnClassesThat()
             .belongToAnyOf(Session.class, ClusterClient.class);
 
-    /** The user selects an API in connect and shell, and terminal writes its syntax. */
+    /** Exceptions: the connect and shell packages let the user select an API, and terminal formats commands for it. */
     @ArchTest
     static final ArchRule featuresAskForTraitsInsteadOfTheApi = noClasses()
             .that()
@@ -230,8 +230,8 @@ class ArchitectureTest {
             .callMethod(Platform.class, "runLater", Runnable.class);
 
     /**
-     * Otherwise a test can neither advance the time nor settle. The exceptions wait for real processes and sockets, or bound CPU
-     * time.
+     * Tests need this to advance time and wait for idleness. The exempt classes wait for real processes and sockets, or
+     * limit CPU time.
      */
     @ArchTest
     static void timeAndThreadsComeFromTheScheduler(JavaClasses app) {

@@ -21,15 +21,15 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
-/** The way to a member, which a test can cut and mend: hands bytes on from a port of its own. Thread-safe. */
+/** A TCP proxy in front of a member, which a test can disconnect and restore. Thread-safe. */
 public final class CuttableProxy implements AutoCloseable {
 
     /** What happens to bytes that a client has sent. */
     public enum Fate {
         FORWARD,
-        /** The connection is closed instead. */
+        /** The bytes are dropped and the connection is closed. */
         DROP,
-        /** The client is disconnected, and the member receives them at {@link #deliverDelayed}. */
+        /** The client is disconnected, and the member receives the bytes at {@link #deliverDelayed}. */
         DELAY
     }
 
@@ -53,13 +53,13 @@ public final class CuttableProxy implements AutoCloseable {
     private volatile boolean isHttp2Only;
     private volatile BooleanSupplier dropsResponse = () -> false;
 
-    /** A cable that ends nowhere yet. */
+    /** Creates a proxy that has no target yet. */
     public CuttableProxy() throws IOException {
         this.front = new ServerSocket(FreePorts.next(), 50, InetAddress.getLoopbackAddress());
         Thread.ofVirtual().start(this::accept);
     }
 
-    /** Leads to this port of the machine from now on. */
+    /** Forwards new connections to this local port. */
     public void connect(int port) {
         this.serverPort = port;
     }
@@ -72,7 +72,7 @@ public final class CuttableProxy implements AutoCloseable {
         return "http://127.0.0.1:" + port();
     }
 
-    /** Drops all connections and takes no new one. */
+    /** Drops all connections and rejects new ones. */
     public void cut() {
         isCut = true;
         open.forEach(CuttableProxy::closeQuietly);
@@ -83,7 +83,7 @@ public final class CuttableProxy implements AutoCloseable {
         dropsResponse = condition;
     }
 
-    /** Decides on each read from a client, which it receives as ISO 8859-1. */
+    /** Sets the function that decides the fate of each chunk read from a client, decoded as ISO 8859-1. */
     public void interceptRequests(Function<String, Fate> decision) {
         fates = decision;
     }
@@ -130,7 +130,7 @@ public final class CuttableProxy implements AutoCloseable {
         return responseReads;
     }
 
-    /** Takes connections again. */
+    /** Accepts connections again. */
     void mend() {
         isCut = false;
     }
@@ -157,7 +157,7 @@ public final class CuttableProxy implements AutoCloseable {
                 Thread.ofVirtual().start(() -> copy(client, server, false));
                 Thread.ofVirtual().start(() -> copy(server, client, true));
             } catch (IOException _) {
-                // No member yet, or no more.
+                // The member has not started yet, or has stopped.
             }
         }
     }
@@ -197,7 +197,7 @@ public final class CuttableProxy implements AutoCloseable {
                 }
             }
         } catch (IOException | InterruptedException _) {
-            // One of the two has left.
+            // One side has closed the connection.
         } finally {
             for (Socket socket : isDelayed ? List.of(from) : List.of(from, to)) {
                 closeQuietly(socket);
@@ -206,7 +206,7 @@ public final class CuttableProxy implements AutoCloseable {
         }
     }
 
-    /** Reads on to the HTTP/2 frame with which the client ends a gRPC request, if that comes within a second. */
+    /** Reads up to the HTTP/2 frame that ends the client's gRPC request, waiting at most a second for it. */
     private static byte[] wholeRequest(Socket client, byte[] buffer, int count) throws IOException {
         ByteArrayOutputStream request = new ByteArrayOutputStream();
         client.setSoTimeout(1000);
@@ -252,7 +252,7 @@ public final class CuttableProxy implements AutoCloseable {
         try {
             socket.close();
         } catch (IOException _) {
-            // It is gone anyway.
+            // The socket is being discarded anyway.
         }
     }
 }

@@ -21,15 +21,15 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The blocks {@code sh} of README.md and docs/guide.md, typed into bash as they stand there, in their order. A block without a
- * language right behind one is its output, in which {@code …} stands for what differs from run to run.
+ * Runs the {@code sh} blocks of README.md and docs/guide.md in bash, verbatim and in order. An untagged block directly
+ * after one is its expected output, in which {@code …} matches text that varies between runs.
  */
 @EnabledOnOs(value = OS.LINUX, disabledReason = "a network namespace has the default ports free")
 class DocumentedCommandsIT {
     private static final Pattern BLOCK = Pattern.compile("(?ms)^```sh\\n(.*?)^```\\n(?:\\n```\\n(.*?)\\n```\\n)?");
     private static final Duration DEADLINE = Duration.ofSeconds(120);
 
-    /** The programs that stay until Ctrl+C, each with a command that succeeds once they are there. */
+    /** The programs that run until Ctrl+C, each with a command that succeeds once it is ready. */
     private static final Map<String, String> STAYING = Map.of(
             "./e3fx", "jcmd $! GC.class_histogram | grep -q shell.WelcomePage",
             "./e3fx up", "grep -q 'Ctrl+C stops all members' shown");
@@ -60,7 +60,7 @@ class DocumentedCommandsIT {
         }
     }
 
-    /** Puts {@code ./e3fx} in front of the jars of this build, so that it has nothing to build. */
+    /** Sets up {@code ./e3fx} with this build's jars, so that the script has nothing to build. */
     private void layOutBuild() throws IOException {
         Files.copy(Path.of("../e3fx"), folder.resolve("e3fx"));
         Path runs = folder.resolve("packaging/target/run");

@@ -97,7 +97,7 @@ class DraftsAfterKillIT {
             }
             return false;
         } catch (java.io.UncheckedIOException _) {
-            // A file that was there a moment ago is being replaced.
+            // The file was replaced after it had been listed.
             return false;
         }
     }

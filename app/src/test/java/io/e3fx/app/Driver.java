@@ -26,12 +26,12 @@ import javafx.stage.Stage;
 import javafx.stage.Window;
 import org.testfx.api.FxRobot;
 
-/** Drives the window as a person would. */
+/** Drives the window as a user would. */
 abstract class Driver {
 
     static final Duration DEADLINE = Duration.ofSeconds(20);
 
-    /** A window with more stops than this could not be used with the keyboard. */
+    /** A window with more tab stops than this would be unusable by keyboard. */
     private static final int MOST_TABS = 80;
 
     private final FxRobot robot;
@@ -50,7 +50,7 @@ abstract class Driver {
         return FxExtension.onFx(() -> wiring.window().workspace().isPresent());
     }
 
-    /** Fails unless a precondition of an action comes to hold on the FX thread. */
+    /** Fails unless an action's precondition becomes true on the FX thread. */
     abstract void require(String what, Callable<Boolean> condition);
 
     abstract void requireLive(ApiVersion api);
@@ -62,7 +62,7 @@ abstract class Driver {
                 .toList());
     }
 
-    /** Waits until a control is there and can be used, then clicks it. */
+    /** Waits until a control is visible and enabled, then clicks it. */
     void click(String query) {
         require(query + " can be clicked", () -> isUsable(query));
         robot.clickOn(query);
@@ -93,7 +93,7 @@ abstract class Driver {
         return robot.lookup(query).queryAll().stream().anyMatch(node -> isShown(node) && !node.isDisabled());
     }
 
-    /** Whether a line of the tree, or any label, shows this text. */
+    /** Whether a tree row or a label shows this text. */
     boolean shows(String text) {
         return robot.lookup((Node node) ->
                         node instanceof Labeled labeled && text.equals(labeled.getText()) && isShown(node))
@@ -110,7 +110,7 @@ abstract class Driver {
                 .isPresent();
     }
 
-    /** What shows this text: a line of the tree, or any label. */
+    /** The tree row or label that shows this text. */
     Node label(String text) {
         return robot.lookup((Node node) ->
                         node instanceof Labeled labeled && text.equals(labeled.getText()) && isShown(node))
@@ -130,7 +130,7 @@ abstract class Driver {
         return workspace().keys().treeProperty().get().entry(path).isPresent();
     }
 
-    /** The value of the key that is open; empty where there is none. */
+    /** The value of the open key; empty if there is none. */
     String value() {
         return workspace()
                 .editor()
@@ -180,12 +180,12 @@ abstract class Driver {
         return robot;
     }
 
-    /** Presses keys together, as a person does. */
+    /** Presses a key combination. */
     void press(KeyCode... keys) {
         robot.push(keys);
     }
 
-    /** Types a text where the focus is, be it in a dialog. */
+    /** Types into the focused control, which may be in a dialog. */
     void type(String text) {
         robot.targetWindow(FxExtension.onFx(() -> Window.getWindows().stream()
                 .filter(window -> window instanceof Stage)
@@ -204,7 +204,7 @@ abstract class Driver {
         return FxExtension.onFx(() -> robot.lookup(query).queryAll().stream().anyMatch(Node::isFocused));
     }
 
-    /** Goes on with Tab until a control has the focus; everything must be reachable so. */
+    /** Presses Tab until the control has the focus. Every control must be reachable this way. */
     void tabTo(String query) {
         require(query + " can be used", () -> isUsable(query));
         for (int steps = 0; steps < MOST_TABS && !hasFocus(query); steps++) {
@@ -215,7 +215,7 @@ abstract class Driver {
         }
     }
 
-    /** Ends the application as its window's close button does, and waits for the end of what it started. */
+    /** Quits the app as the window's close button does, and waits until everything it started has stopped. */
     void close() throws InterruptedException {
         CountDownLatch closed = new CountDownLatch(1);
         FxExtension.onFx(() -> {

@@ -11,7 +11,7 @@ final class Etcdctl {
 
     private Etcdctl() {}
 
-    /** Runs it, expects success, and returns its output. */
+    /** Runs etcdctl, expects success, and returns its output. */
     static String run(List<String> arguments) throws IOException, InterruptedException {
         ProcessBuilder builder = new ProcessBuilder("etcdctl", "--dial-timeout=30s", "--command-timeout=30s");
         builder.command().addAll(arguments);

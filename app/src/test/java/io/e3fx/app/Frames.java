@@ -5,12 +5,12 @@ import java.util.concurrent.TimeUnit;
 import javafx.animation.AnimationTimer;
 import javafx.application.Platform;
 
-/** Waits for what only frames of the screen bring: layout, styles, animations. */
+/** Waits for rendered frames, which layout, CSS and animations depend on. */
 public final class Frames {
 
     private Frames() {}
 
-    /** Returns when so many more frames were made. */
+    /** Blocks until {@code count} more frames have been rendered. */
     public static void await(int count) throws InterruptedException {
         CountDownLatch left = new CountDownLatch(count);
         AnimationTimer timer = new AnimationTimer() {

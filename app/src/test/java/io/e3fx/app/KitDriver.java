@@ -54,7 +54,7 @@ final class KitDriver extends Driver {
                 .anyMatch(toast -> toast.getMessage().contains(text)));
     }
 
-    /** The app waits for its background work, which may be in a pause. */
+    /** The closing app waits for its background work, which may be sleeping on the virtual clock. */
     @Override
     void whileClosing() {
         advance(DEADLINE);

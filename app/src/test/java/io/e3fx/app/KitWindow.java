@@ -57,7 +57,7 @@ abstract class KitWindow {
         driver.settle();
     }
 
-    /** The real control may only be looked at: the kit cannot reach the processes that it starts. */
+    /** Tests must not start the real control: the kit cannot reach the processes that it would launch. */
     ClusterControl localCluster(Path folder, ClusterTexts texts) {
         return new LocalClusterControl(folder, texts);
     }

@@ -21,22 +21,22 @@ import javafx.scene.text.Text;
 import javafx.stage.Window;
 
 /**
- * Looks at windows as they are laid out and says what a person could not read or name: cut texts, texts that hardly
- * stand out from their ground, controls without a name. Confined to the FX thread.
+ * Checks open windows for truncated text, low contrast, and controls without an accessible name. Confined to the FX
+ * thread.
  */
 public final class LayoutCheck {
 
-    /** What WCAG 2 asks of ordinary text. */
+    /** The WCAG 2 minimum for normal text. */
     private static final double LEAST_CONTRAST = 4.5;
 
-    /** Rounding of what was laid out. */
+    /** The tolerance for layout rounding, in pixels. */
     private static final double HAIR = 1.5;
 
     private final List<String> problems = new ArrayList<>();
 
     private LayoutCheck() {}
 
-    /** What is wrong in any window, popups too; empty if nothing is. */
+    /** Returns the problems found in all windows, including popups. */
     public static List<String> problemsOfAllWindows() {
         LayoutCheck layoutCheck = new LayoutCheck();
         for (Window window : List.copyOf(Window.getWindows())) {
@@ -47,7 +47,7 @@ public final class LayoutCheck {
         return List.copyOf(layoutCheck.problems);
     }
 
-    /** Whether all windows have a dark ground. */
+    /** Whether all windows have a dark background. */
     static boolean isDark() {
         return Window.getWindows().stream()
                 .filter(window -> window.getScene() != null)
@@ -80,13 +80,13 @@ public final class LayoutCheck {
         }
     }
 
-    /** A text that ends in dots is meant to be cut where its whole text is in a tooltip or is a path. */
+    /** Reports truncated text, unless it is a path or a tooltip shows it in full. */
     private void cut(Labeled labeled) {
         String whole = labeled.getText();
         if (whole == null || whole.isEmpty() || labeled.getWidth() <= 0 || !isOnScreen(labeled)) {
             return;
         }
-        // Its graphic may have a text, too.
+        // The label's graphic may contain text too.
         Optional<Node> own = labeled.getChildrenUnmodifiable().stream()
                 .filter(Text.class::isInstance)
                 .findFirst();
@@ -104,7 +104,7 @@ public final class LayoutCheck {
             if (above instanceof Cell<?>
                     || above.getStyleClass().contains("key-cell")
                     || above.getStyleClass().contains("child-row")) {
-                // The beginning of a value, in a line of the tree or a table.
+                // A value preview in a tree or table row.
                 return true;
             }
         }
@@ -146,7 +146,7 @@ public final class LayoutCheck {
         }
     }
 
-    /** What is disabled may be faint: it says that it can't be used. */
+    /** Disabled controls are deliberately faint. */
     private static boolean isFaded(Node node) {
         for (Node above = node; above != null; above = above.getParent()) {
             if (above.isDisabled() || !above.isVisible()) {
@@ -169,7 +169,7 @@ public final class LayoutCheck {
                 && bounds.getMinY() < node.getScene().getHeight() - HAIR;
     }
 
-    /** What is painted behind the children of a node. */
+    /** The background colour behind a node's children. */
     private static Color ground(Node node) {
         List<Color> layers = new ArrayList<>();
         for (Node above = node; above != null; above = above.getParent()) {
@@ -201,7 +201,7 @@ public final class LayoutCheck {
         return below.interpolate(Color.color(above.getRed(), above.getGreen(), above.getBlue()), above.getOpacity());
     }
 
-    /** How much two colours differ, from 1 to 21. */
+    /** The contrast ratio of two colours, from 1 to 21. */
     public static double contrast(Color one, Color other) {
         double first = luminance(one);
         double second = luminance(other);

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.testfx.api.FxRobot;
 import org.testfx.framework.junit5.Start;
 
-/** Whatever the command line does to clusters on this machine, done in the window, with real members. */
+/** The command line's operations on local clusters, performed in the app with real members. */
 @ExtendWith(FxExtension.class)
 @Tag("long")
 @ExtendWith(DefaultPorts.class)
@@ -152,7 +152,7 @@ class LocalCardsIT {
         driver.await("it is live", START, () -> driver.shows("Live"));
     }
 
-    /** The lines that can be copied from the first page, as they stand. */
+    /** Runs the welcome page's example commands verbatim. */
     private void runFirstSteps() throws Exception {
         driver.click(".clusters .tab");
         List<String> lines = FxExtension.onFx(

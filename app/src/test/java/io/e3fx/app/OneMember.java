@@ -19,7 +19,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 
-/** A cluster of one member that nobody of the app has started: of the real etcd or of ours, with the same flags. */
+/** A single-member cluster started outside the app: real etcd or our member, with the same flags. */
 public final class OneMember implements AutoCloseable {
 
     private static final Duration START = Duration.ofSeconds(60);
@@ -65,48 +65,48 @@ public final class OneMember implements AutoCloseable {
         this.process = start();
     }
 
-    /** Whether Debian's etcd-server, or another etcd 3.4, is there. */
+    /** Whether Debian's etcd-server, or another etcd 3.4, is installed. */
     public static boolean isEtcdInstalled() {
         return Stream.of(System.getenv().getOrDefault("PATH", "").split(java.io.File.pathSeparator))
                 .anyMatch(folder -> Files.isExecutable(Path.of(folder, "etcd")));
     }
 
-    /** The real etcd, with its v2 API. */
+    /** Starts real etcd with the v2 API enabled. */
     public static OneMember ofEtcd(Path folder) throws IOException {
         return new OneMember(etcd(), folder, 0);
     }
 
-    /** The real etcd as it is today: with the v3 API alone. */
+    /** Starts real etcd with only the v3 API, like current releases. */
     public static OneMember ofEtcdWithoutV2(Path folder, String... flags) throws IOException {
         List<String> program = new ArrayList<>(List.of("etcd", "--enable-v2=false"));
         program.addAll(List.of(flags));
         return new OneMember(program, folder, 0);
     }
 
-    /** The same that wants certificates of its clients, as that of a Kubernetes cluster does. */
+    /** Starts v3-only etcd that requires client certificates, as in a Kubernetes cluster. */
     static OneMember ofEtcdWithoutV2(Path folder, Certificates certificates) throws IOException {
         return new OneMember(
                 List.of("etcd", "--enable-v2=false"), folder, 0, FreePorts.next(), Optional.of(certificates));
     }
 
-    /** Ours that wants certificates of its clients. */
+    /** Starts our member, requiring client certificates. */
     static OneMember ofOurs(Path folder, Certificates certificates) throws IOException {
         return new OneMember(ours(), folder, 0, FreePorts.next(), Optional.of(certificates));
     }
 
-    /** Ours, as it was packaged. */
+    /** Starts our member from the packaged jars. */
     public static OneMember ofOurs(Path folder) throws IOException {
         return new OneMember(ours(), folder, 0);
     }
 
-    /** Ours with these flags. */
+    /** Starts our member with additional flags. */
     public static OneMember ofOursWith(Path folder, String... flags) throws IOException {
         List<String> program = new ArrayList<>(ours());
         program.addAll(List.of(flags));
         return new OneMember(program, folder, 0);
     }
 
-    /** The same that tells clients another port of this machine than the one it listens on. */
+    /** Starts real etcd that advertises a different local port than the one it listens on. */
     public static OneMember ofEtcd(Path folder, int advertisedPort) throws IOException {
         return new OneMember(etcd(), folder, advertisedPort);
     }
@@ -116,17 +116,17 @@ public final class OneMember implements AutoCloseable {
         return new OneMember(program, other, 0, FreePorts.next(), certificates, Optional.of(this));
     }
 
-    /** Where it listens. */
+    /** The client URL that the member listens on. */
     public String url() {
         return (certificates.isPresent() ? "https" : "http") + "://127.0.0.1:" + clientPort;
     }
 
-    /** The port that it listens on. */
+    /** The client port that the member listens on. */
     public int port() {
         return clientPort;
     }
 
-    /** Waits until it serves. */
+    /** Waits until the member is ready. */
     public OneMember awaitServing() throws InterruptedException {
         long deadline = System.nanoTime() + START.toNanos();
         try (V2Client client = new V2Client(List.of(Endpoint.parse(url())), options())) {
@@ -153,7 +153,7 @@ public final class OneMember implements AutoCloseable {
                 .orElseGet(ClientOptions::defaults);
     }
 
-    /** Kills it and starts it again with its data. */
+    /** Kills the member and restarts it with the same data. */
     public void restart() throws IOException {
         close();
         process = start();
@@ -175,7 +175,7 @@ public final class OneMember implements AutoCloseable {
         process = start();
     }
 
-    /** Kills it. */
+    /** Kills the member. */
     @Override
     public void close() {
         process.destroyForcibly();

@@ -90,7 +90,7 @@ final class PalettePng {
         return boxes;
     }
 
-    /** A box is the more worth cutting the more its colours differ; how often they are there counts less. */
+    /** The priority for splitting a box: mainly its colour range, and to a lesser degree its pixel count. */
     private static long weight(List<Integer> box, Map<Integer, Integer> counts) {
         long pixels = box.stream().mapToLong(counts::get).sum();
         int range = range(box, widestPart(box));

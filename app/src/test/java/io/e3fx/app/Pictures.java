@@ -54,8 +54,8 @@ import org.testfx.api.FxRobot;
 import org.testfx.framework.junit5.Start;
 
 /**
- * Makes a picture of each page, light and dark, as it is on the screen, and looks for what could not be read. Needs a
- * display, see docs/testing.md; the cluster is a local one that the window starts.
+ * Takes a screenshot of each page in the light and dark themes, and checks it for unreadable text. Uses a local cluster
+ * that the app starts. Needs a display; see docs/testing.md.
  */
 @ExtendWith(FxExtension.class)
 class Pictures {
@@ -153,7 +153,7 @@ class Pictures {
     private void writeFor(Duration duration) throws InterruptedException {
         long endNanos = System.nanoTime() + duration.toNanos();
         for (int i = 0; System.nanoTime() - endNanos < 0; i++) {
-            // Some fail during the election.
+            // Some writes fail during the election.
             var _ = driver.workspace()
                     .cluster()
                     .session()
@@ -388,7 +388,7 @@ class Pictures {
         hideDialog();
     }
 
-    /** Those that find keys, take them elsewhere, and tell of what happens. */
+    /** The tools for searching and transferring keys, and for notifications. */
     private void tools() throws Exception {
         run(SearchTool.OPEN);
         driver.robot().interact(() -> ((TextInputControl) node("#search-words")).setText("internal"));
@@ -450,7 +450,7 @@ class Pictures {
         }
     }
 
-    /** The first page as it is for somebody who has worked for a while: with a second cluster and a connection. */
+    /** The welcome page of a returning user, with a second cluster and a saved connection. */
     private void home() throws Exception {
         choose(AppCommand.CONNECT);
         driver.await("the dialog", () -> Screenshots.windows().size() > 1);
@@ -483,7 +483,7 @@ class Pictures {
         assertThat(driver.workspace()).isEqualTo(before);
     }
 
-    /** Chooses it in the menu of the window. */
+    /** Selects the command in the menu bar. */
     private void choose(AppCommand command) {
         driver.choose(command);
     }
@@ -532,14 +532,14 @@ class Pictures {
         picture("stopped");
     }
 
-    /** Whether a text of the bundle is shown, whatever fills its places. */
+    /** Whether the named bundle text is shown, with any values in its placeholders. */
     private boolean says(String name) {
         return driver.showsPartly(Stream.of(texts.get(name).split("\\{[^}]*}"))
                 .max(Comparator.comparingInt(String::length))
                 .orElseThrow());
     }
 
-    /** Chooses a key or directory, and waits until it was read. */
+    /** Selects a key or directory, and waits until it has loaded. */
     private void show(String key) {
         driver.reveal(key);
         driver.await(

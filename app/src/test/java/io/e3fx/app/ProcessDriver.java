@@ -67,7 +67,7 @@ final class ProcessDriver extends Driver {
         return toasts.contains(text);
     }
 
-    /** Runs the real curl; what it printed. */
+    /** Runs the real curl and returns its output. */
     static String curl(String... arguments) {
         List<String> command = new ArrayList<>(List.of("curl", "-s", "-S", "-L"));
         command.addAll(List.of(arguments));

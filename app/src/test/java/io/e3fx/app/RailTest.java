@@ -90,7 +90,7 @@ class RailTest extends KitWindow {
         expectPage("#section-overview");
     }
 
-    /** As after enabling authentication. */
+    /** The connection is replaced, for example, after authentication is enabled. */
     @Test
     void detailsKeepTheirWidthWhenTheConnectionIsReplaced() {
         driver.open("keys");

@@ -3,7 +3,7 @@ package io.e3fx.app;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** One member of the real etcd, for tests that attach to a cluster of someone else. */
+/** A single real etcd member, for tests that connect to an external cluster. */
 public final class RealEtcd {
 
     private final OneMember member;

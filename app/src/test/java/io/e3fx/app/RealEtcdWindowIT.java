@@ -232,7 +232,7 @@ class RealEtcdWindowIT {
         driver.await("the notice", ProcessDriver.START, () -> driver.showsPartly("rolled back from revision 4 to 2"));
         driver.await("reloaded", ProcessDriver.START, () -> driver.shows("Live") && driver.isInTree("/k"));
         assertThat(driver.isInTree("/later")).isFalse();
-        // It gets revision 3, as the save before the restore did.
+        // This put gets revision 3, as the save before the restore did.
         etcdctl(ROOT, "put", "/k", "theirs");
         assertThat(FxExtension.onFx(() -> driver.workspace()
                         .cluster()

@@ -16,13 +16,13 @@ import javafx.stage.Stage;
 import javafx.stage.Window;
 import org.testfx.api.FxRobot;
 
-/** Takes pictures of the window as it is on the screen, light and dark, and looks for what could not be read. */
+/** Takes screenshots of the window in the light and dark themes, and checks them for unreadable text. */
 final class Screenshots {
 
     static final double WIDTH = Integer.getInteger("e3fx.pictures.width", 1920);
     static final double HEIGHT = Integer.getInteger("e3fx.pictures.height", 1200);
 
-    /** Style, layout and the fading in of popups are done after so many frames. */
+    /** Enough frames for CSS, layout and the fade-in of popups to finish. */
     private static final int FRAMES = 30;
 
     private static final int EDGE = 2;
@@ -37,7 +37,7 @@ final class Screenshots {
         this.wiring = wiring;
     }
 
-    /** What could not be read in the pictures so far. */
+    /** The readability problems found so far. */
     List<String> problems() {
         return List.copyOf(problems);
     }
@@ -46,7 +46,7 @@ final class Screenshots {
         take(name, () -> {});
     }
 
-    /** Opens a menu for each picture: one that is open keeps the colours that it was opened with. */
+    /** Reopens the menu for each theme, because an open menu keeps its original colours. */
     void take(String name, Runnable open) throws Exception {
         for (Settings.Appearance appearance : List.of(Settings.Appearance.LIGHT, Settings.Appearance.DARK)) {
             robot.interact(() -> wiring.theme().appearanceProperty().set(appearance));
@@ -62,7 +62,7 @@ final class Screenshots {
         }
     }
 
-    /** Without a window manager nobody else does it. */
+    /** Needed because there is no window manager. */
     private void centerDialogs() {
         for (Stage dialog : windows()) {
             if (dialog.getOwner() != null) {
@@ -89,7 +89,7 @@ final class Screenshots {
         return image;
     }
 
-    /** The edge that a window manager would draw, as far as it is on the screen. */
+    /** Draws the border that a window manager would add, clipped to the screen. */
     private static void frame(WritableImage image, Rectangle2D bounds) {
         Rectangle2D outer = new Rectangle2D(
                 bounds.getMinX() - EDGE,

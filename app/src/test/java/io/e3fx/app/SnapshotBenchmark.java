@@ -57,7 +57,7 @@ class SnapshotBenchmark {
                 file);
         System.out.printf("snapshot: %,d MB, %,d keys%n", Files.size(file) / 1_000_000, KEYS);
 
-        // A JVM of its own has the limited heap, and is as cold as that of the app.
+        // A separate JVM has the limited heap, and starts as cold as the app does.
         String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
         System.out.print(run(
                 java,
@@ -115,7 +115,7 @@ class SnapshotBenchmark {
         byte[] value = new byte[VALUE_BYTES];
         new SplittableRandom(number).nextBytes(value);
         long revision = number + 2L;
-        // A prime stride visits every key once, in an order that is not that of the keys.
+        // A prime stride visits every key once, out of key order.
         KeyValue kv = KeyValue.newBuilder()
                 .setKey(ByteString.copyFromUtf8(key((int) (number * 1_000_003L % KEYS))))
                 .setValue(ByteString.copyFrom(value))
@@ -165,7 +165,7 @@ class SnapshotBenchmark {
         }
     }
 
-    /** Wants all children, and discards them. */
+    /** Accepts all children, and discards them. */
     private static final class Children implements Listing {
         @Override
         public void begin() {}

@@ -279,7 +279,7 @@ class SshTunnelIT {
         }
     }
 
-    /** Stands for the app: opens a tunnel, and waits for its input. */
+    /** Stands in for the app: opens a tunnel, then blocks on standard input. */
     static final class Holder {
         private Holder() {}
 

@@ -19,7 +19,7 @@ final class Sshd implements AutoCloseable {
     private final int port = FreePorts.next();
     private final Process process;
 
-    /** Starts it in an empty folder. */
+    /** Starts the server in an empty folder. */
     Sshd(Path folder) throws IOException, InterruptedException {
         this.folder = folder;
         run("ssh-keygen", "-q", "-t", "ed25519", "-N", "", "-f", "host");
@@ -52,7 +52,10 @@ final class Sshd implements AutoCloseable {
         }
     }
 
-    /** An ssh that reads nothing in ~/.ssh. Its hosts are plain, locked, stranger, lax, and inner behind the jump host plain. */
+    /**
+     * An ssh command that ignores ~/.ssh. It defines the hosts "plain", "locked", "stranger", "lax", and "inner", which
+     * uses "plain" as its jump host.
+     */
     List<String> client(Path home) throws IOException {
         Path config = Files.writeString(home.resolve("config"), """
                 Host inner

@@ -13,30 +13,24 @@ import java.util.stream.Collectors;
 import javafx.application.Platform;
 
 /**
- * Measures what a person feels: a stall is the time from when something comes for the FX thread, a key press say, to
- * when that thread takes it up. A thread of the meter puts an empty action into the FX thread's queue every millisecond,
- * one at a time, and takes the time until it runs. The milliseconds that pass while one waits count too, each with what
- * an action of that millisecond would have waited, so that one long stall weighs in the percentile what it lasts. In the
- * FX thread's queue the action waits for events, for what was posted before and for the pulse with its layout, and for
- * the machine to give that thread a processor.
+ * Measures UI responsiveness. A stall is the time that work, such as a key press, waits for the FX thread. The meter
+ * posts an empty action every millisecond, one at a time, and times how long it waits. Each millisecond of a wait also
+ * counts as a sample, with the wait that an action posted then would have had, so percentiles weight a stall by its
+ * duration. The wait includes events, earlier actions, the pulse with its layout, and CPU scheduling.
  *
- * <pre>
- * StallMeter meter = StallMeter.start();
- * ...                                     // on any thread but the FX thread
- * Stalls stalls = meter.stop();
- * </pre>
+ * <p>Call {@code start()}, run the scenario on any thread but the FX thread, then call {@code stop()}.
  */
 public final class StallMeter {
 
     private static final long PERIOD_NANOS = 1_000_000;
 
-    /** From this wait on it is looked what the FX thread does; well below what is felt. */
+    /** The FX thread's stack is sampled once a wait reaches this, which is well below a noticeable delay. */
     private static final Duration WORTH_A_LOOK = Duration.ofMillis(25);
 
-    /** Waits are counted in classes this wide. */
+    /** The width of a histogram bucket. */
     private static final long CLASS_NANOS = 100_000;
 
-    /** The last class is for this wait and all that are longer: a window that hangs for so long is no measurement. */
+    /** The last bucket takes all longer waits: at that point the app has hung, and the exact time is irrelevant. */
     private static final int CLASSES = (int) (TimeUnit.SECONDS.toNanos(60) / CLASS_NANOS);
 
     private static final int FRAMES = 80;
@@ -54,7 +48,7 @@ public final class StallMeter {
         this.thread = Thread.ofPlatform().name("stall-meter").daemon().unstarted(this::measure);
     }
 
-    /** Starts to measure; returns when it does. */
+    /** Starts the meter, and returns once it is measuring. */
     public static StallMeter start() {
         StallMeter meter = new StallMeter(fxThread());
         meter.thread.start();
@@ -62,7 +56,7 @@ public final class StallMeter {
         return meter;
     }
 
-    /** Ends, and says what was measured; a stall that lasts is waited for. */
+    /** Waits for any current stall to end, stops the meter, and returns the results. */
     public Stalls stop() {
         isStopped = true;
         try {
@@ -74,18 +68,14 @@ public final class StallMeter {
         return stalls();
     }
 
-    /** Waits until everything that came for the FX thread before was done. */
+    /** Waits until the FX thread has run everything queued so far. */
     public static void settle() {
         CountDownLatch done = new CountDownLatch(1);
         Platform.runLater(done::countDown);
         await(done);
     }
 
-    /**
-     * How many bytes of the heap are in use by what is reachable.
-     *
-     * @return after garbage was collected, so call it when the window is at rest
-     */
+    /** Returns the heap usage in bytes after a garbage collection. Call it while the app is idle. */
     public static long usedBytes() {
         System.gc();
         return Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory();

@@ -5,18 +5,18 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 
 /**
- * How long the FX thread kept others waiting, as {@link StallMeter} saw it. Immutable.
+ * The FX thread's stalls, as measured by {@link StallMeter}. Immutable.
  *
- * @param samples over how many milliseconds it was looked at
+ * @param samples the number of samples, one per millisecond
  * @param longest the longest wait
- * @param percentile999 in all but one of a thousand milliseconds, what came then waited no longer than this
- * @param where what the FX thread did in the longest wait, one line for each frame of its stack; empty if that was short
+ * @param percentile999 the 99.9th percentile of the waits
+ * @param where the FX thread's stack during the longest wait, one frame per line; empty if that wait was short
  */
 public record Stalls(long samples, Duration longest, Duration percentile999, String where) {
 
     private static final int CAUSE_FRAMES = 12;
 
-    /** What our code and the toolkit did in the longest wait, innermost first, one line for each frame. */
+    /** The app and JavaFX stack frames of the longest wait, innermost first, one per line. */
     public String cause() {
         return where.lines()
                 .filter(frame -> !frame.startsWith("java.base/"))

@@ -8,7 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 
-/** Bash in a folder and a network of its own, whose windows are in memory alone. Confined to one thread. */
+/** A bash session with its own folder and network namespace, in which apps run headless. Confined to one thread. */
 final class Terminal implements AutoCloseable {
     private static final String END = "--- ended with ";
     private static final String NETWORK = "PATH=$PATH:/usr/sbin:/sbin ip link set lo up";
@@ -18,7 +18,7 @@ final class Terminal implements AutoCloseable {
     private final Writer keyboard;
     private final BufferedReader screen;
 
-    /** What a line did. */
+    /** The result of a command. */
     record Answer(int status, String output, String errors) {}
 
     Terminal(Path folder) throws IOException {
@@ -46,7 +46,7 @@ final class Terminal implements AutoCloseable {
         type("set -m; " + NETWORK);
     }
 
-    /** Whether users may have networks of their own here. */
+    /** Whether this system lets users create network namespaces. */
     static boolean isPossible() throws IOException, InterruptedException {
         return new ProcessBuilder("unshare", "-Urn", "sh", "-c", NETWORK)
                         .start()
@@ -54,7 +54,7 @@ final class Terminal implements AutoCloseable {
                 == 0;
     }
 
-    /** Types a line and waits for its end. */
+    /** Enters a command and waits for it to finish. */
     Answer type(String line) {
         try {
             Files.writeString(errors, "");
@@ -78,7 +78,7 @@ final class Terminal implements AutoCloseable {
         }
     }
 
-    /** Ends all that still runs in it. */
+    /** Stops all processes that are still running in the session. */
     @Override
     public void close() {
         bash.descendants().forEach(ProcessHandle::destroyForcibly);

@@ -16,8 +16,8 @@ import javafx.stage.Stage;
 import javafx.util.Duration;
 
 /**
- * The application in a process of its own: {@code TypingProcess URL HOME KEY [TEXT]} types the text into the key, or, without one,
- * prints what is typed there. It waits to be killed.
+ * Runs the app in a separate process until it is killed. {@code TypingProcess URL HOME KEY [TEXT]} types the text into
+ * the key's editor or, without a text, prints the key's draft.
  */
 public final class TypingProcess {
 

@@ -10,9 +10,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The v3 API as others use it, by curl.
+ * Calls the v3 API with curl, as an external client would.
  *
- * @param options of curl, for a server that wants to know who asks
+ * @param options extra curl options, for a server that requires authentication
  */
 public record V3Curl(String url, List<String> options) {
 
@@ -22,7 +22,7 @@ public record V3Curl(String url, List<String> options) {
         ask("kv/put", "{\"key\":\"%s\",\"value\":\"%s\"}".formatted(base64(key), base64(value)));
     }
 
-    /** The value; empty where there is none. */
+    /** The key's value; empty if there is none. */
     public String get(String key) {
         Matcher value = VALUE.matcher(ask("kv/range", "{\"key\":\"%s\"}".formatted(base64(key))));
         return value.find() ? new String(Base64.getDecoder().decode(value.group(1)), UTF_8) : "";

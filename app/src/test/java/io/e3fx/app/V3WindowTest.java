@@ -465,7 +465,7 @@ class V3WindowTest extends KitWindow {
         driver.expect("the notice", () -> driver.showsPartly("rolled back from revision 4 to 2"));
         driver.expect("reloaded", () -> driver.shows("Live") && driver.isInTree("/k"));
         assertThat(driver.isInTree("/later")).isFalse();
-        // It gets revision 3, as the save before the restore did.
+        // This put gets revision 3, as the save before the restore did.
         put("/k", "theirs");
         assertThat(FxExtension.onFx(() -> driver.workspace()
                         .cluster()

@@ -38,8 +38,8 @@ import org.testfx.api.FxRobot;
 import org.testfx.framework.junit5.Start;
 
 /**
- * The whole window on a real member: 100,000 keys, of v2 in one directory, of v3 in ten, then 1,000 changes of them each
- * second. Prints what docs/performance.md says; member and window run on the same processors.
+ * Benchmarks the whole app on a real member: 100,000 keys (one directory in v2, ten in v3), then 1,000 changes per
+ * second. Prints the figures for docs/performance.md. The member and the app share the same CPUs.
  */
 @ExtendWith(FxExtension.class)
 class WindowBenchmark {
@@ -188,7 +188,7 @@ class WindowBenchmark {
         }
     }
 
-    /** Sets so many keys, each once or again, no more than so many in a second. */
+    /** Makes {@code count} writes, cycling through the keys, at no more than {@code perSecond} per second. */
     private void write(int count, int perSecond) throws InterruptedException {
         AtomicInteger next = new AtomicInteger();
         AtomicInteger failed = new AtomicInteger();

@@ -38,7 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.testfx.api.FxRobot;
 import org.testfx.framework.junit5.Start;
 
-/** What the screen in memory has not: the system's clipboard, and the mouse of a real display. */
+/** Features that the headless platform lacks: the system clipboard and a real mouse. */
 @ExtendWith(FxExtension.class)
 class WindowOnDisplay {
 
@@ -149,7 +149,7 @@ class WindowOnDisplay {
         }
     }
 
-    /** The display of these tests has no compositor: what is transparent is white on it. */
+    /** The test display has no compositor, so transparent areas appear white. */
     @Test
     void nothingOfAMenusWindowIsTransparent() {
         driver.robot().clickOn("File");
@@ -180,7 +180,7 @@ class WindowOnDisplay {
         showBeside(source);
     }
 
-    /** In a corner, above the window, which may be as large as the screen. */
+    /** Shows the label in a corner, on top of the main window, which may fill the screen. */
     private static void showBeside(Label label) {
         label.setMinSize(150, 80);
         Stage window = new Stage();
@@ -191,7 +191,7 @@ class WindowOnDisplay {
         window.show();
     }
 
-    /** In small steps, as a hand does: a drag begins only after the mouse has moved a little. */
+    /** Moves in small steps, because a drag starts only after the mouse has moved a little. */
     private void drag(Node from, Node to) throws InterruptedException {
         drag(middle(from), middle(to));
     }

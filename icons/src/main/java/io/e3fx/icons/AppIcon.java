@@ -7,24 +7,24 @@ import java.util.List;
 import java.util.Objects;
 import javafx.scene.image.Image;
 
-/** The icon of the application, as the build renders it from its vector source. */
+/** The application icon, which the build renders from a vector source. */
 public final class AppIcon {
 
-    /** Widths, in pixels, of the pictures that are in the jar. */
+    /** Widths, in pixels, of the images in the jar. */
     public static final List<Integer> SIZES_PIXELS = List.of(16, 24, 32, 48, 64, 128, 256, 512);
 
     private AppIcon() {}
 
-    /** The icon in all its sizes, smallest first: what a window hands to its system. */
+    /** Returns the icon in all sizes, smallest first, for use as a window icon. */
     public static List<Image> images() {
         return SIZES_PIXELS.stream().map(AppIcon::image).toList();
     }
 
     /**
-     * The icon in one size.
+     * Returns the icon in one size.
      *
      * @param sizePixels one of {@link #SIZES_PIXELS}
-     * @throws NullPointerException if there is none of this size
+     * @throws NullPointerException if there is no image of this size
      */
     public static Image image(int sizePixels) {
         try (InputStream png = open(sizePixels)) {

@@ -9,9 +9,9 @@ import javafx.scene.shape.StrokeLineJoin;
 import javafx.scene.transform.Scale;
 
 /**
- * One glyph as a node. Its size is that of the region, by default {@code 1.25em}; its colour is the looked-up colour
- * {@code -icon-color}, by default that of text. Style classes: {@code icon} and {@code icon-NAME} on the region,
- * {@code icon-line} and {@code icon-solid} on its parts. Confined to the FX thread once it is in a scene.
+ * A node that shows a glyph. The glyph fills the region, {@code 1.25em} by default, and uses the looked-up colour
+ * {@code -icon-color}, which defaults to the text colour. Style classes: {@code icon} and {@code icon-NAME} on the
+ * region, {@code icon-line} and {@code icon-solid} on its parts. Confined to the FX thread once it is in a scene.
  */
 public final class IconView extends Region {
 
@@ -21,7 +21,6 @@ public final class IconView extends Region {
     private Icon icon;
     private final Scale scale = new Scale(1, 1);
 
-    /** Shows the given glyph. */
     public IconView(Icon icon) {
         this.icon = icon;
         getStyleClass().add("icon");
@@ -30,7 +29,7 @@ public final class IconView extends Region {
         setFocusTraversable(false);
     }
 
-    /** Shows another glyph. The same one again costs nothing, where a new node would have all its styles looked up. */
+    /** Changes the glyph. Does nothing if the glyph is unchanged, which avoids the CSS lookup that a new node needs. */
     public void show(Icon next) {
         if (next != icon) {
             getStyleClass().remove(styleClass());
@@ -39,7 +38,6 @@ public final class IconView extends Region {
         }
     }
 
-    /** The glyph that is shown. */
     public Icon icon() {
         return icon;
     }

@@ -1,4 +1,4 @@
-/** The product's own drawn glyphs as path data, and the application icon in its sizes. */
+/** The app's glyphs as SVG path data, and the application icon in several sizes. */
 @NullMarked
 package io.e3fx.icons;
 

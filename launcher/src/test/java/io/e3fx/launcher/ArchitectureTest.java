@@ -15,7 +15,7 @@ import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
 import com.tngtech.archunit.lang.syntax.ArchRuleDefinition;
 
-/** The walls between this module's packages. */
+/** Enforces the dependency rules between this module's packages. */
 @AnalyzeClasses(packages = "io.e3fx.launcher", importOptions = ImportOption.DoNotIncludeTests.class)
 class ArchitectureTest {
 

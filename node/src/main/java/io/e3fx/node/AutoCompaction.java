@@ -9,14 +9,14 @@ import java.util.Deque;
 import java.util.OptionalLong;
 
 /**
- * Finds the revision up to which the history of the v3 keys is too old or too large to be kept. Each member looks all the time, so that a
- * new leader knows what is old. Confined to the ticker.
+ * Decides up to which revision the v3 history is compacted, by age or size. Every member samples revisions
+ * continuously, so that a new leader knows their age. Confined to the ticker thread.
  */
 final class AutoCompaction {
-    /** So much more than what is kept may be there: a tenth, so that not every write is followed by a compaction. */
+    /** The history may exceed the retention by a tenth, so that not every write triggers a compaction. */
     private static final int SLACK_PART = 10;
 
-    /** History smaller than this part of the quota is kept: a nearly full store would else cancel every watch that lags. */
+    /** History below 1% of the quota is retained; otherwise a nearly full store would cancel every lagging watch. */
     private static final int MIN_GAIN_PART = 100;
 
     private final Retention retention;
@@ -25,7 +25,7 @@ final class AutoCompaction {
     /** The newest revision that is known to be too old. */
     private long oldRevision;
 
-    /** Which revision was the newest at a time. */
+    /** The current revision at a point in time. */
     private record Look(long nanos, long revision) {}
 
     AutoCompaction(Retention retention) {
@@ -33,10 +33,9 @@ final class AutoCompaction {
     }
 
     /**
-     * The revision to compact now; empty when there is nothing to do.
+     * Returns the revision to compact to, or empty if no compaction is due.
      *
-     * @param quotaBytes how much the store may take
-     * @param nanos of the monotonic clock
+     * @param nanos the current time of the monotonic clock
      */
     OptionalLong due(V3Store store, long quotaBytes, long nanos) {
         Keyspace keyspace = store.keyspace();
@@ -75,7 +74,7 @@ final class AutoCompaction {
                 && keyspace.bytes() - keyspace.liveBytes() > Math.max(freeBytes, quotaBytes / MIN_GAIN_PART);
     }
 
-    /** The newest revision that was there so long ago already, as far as that is known. */
+    /** Returns the newest sampled revision that is at least {@code lengthNanos} old. */
     private long newestBefore(long lengthNanos, Look now) {
         if (looks.isEmpty() || now.nanos() - looks.getLast().nanos() >= lengthNanos / SLACK_PART) {
             looks.add(now);

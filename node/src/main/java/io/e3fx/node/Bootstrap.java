@@ -26,13 +26,13 @@ import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 
 /**
- * The questions of a member at its first start. A member that founds a cluster makes sure that it has not done so before,
- * with a data directory that is gone; a member that joins learns its ID. Problems are reported in etcd's words.
+ * Queries the peers on a member's first start. An initial member verifies that it has not already bootstrapped with a
+ * data directory that was since lost; a joining member learns its ID. Error messages match etcd's.
  *
- * @param ask asks peers for their knowledge of the cluster, each for so long at most
+ * @param ask fetches the cluster info from the given peers, with a timeout per peer
  */
 record Bootstrap(BiFunction<Collection<MemberUrl>, Duration, List<ClusterInfo>> ask) {
-    /** How long a busy member may take, as in etcd; a member that does not run refuses at once. */
+    /** The timeout for a busy peer, as in etcd. Connecting to a stopped peer fails immediately. */
     private static final Duration MOST = Duration.ofSeconds(10);
 
     static Bootstrap overTheNetwork(PeerQuestions questions) {
@@ -40,10 +40,10 @@ record Bootstrap(BiFunction<Collection<MemberUrl>, Duration, List<ClusterInfo>> 
     }
 
     /**
-     * The first start of a founder.
+     * Bootstraps an initial member.
      *
-     * @throws RemovedException when it was removed since
-     * @throws IOException when it has started before, with another data directory
+     * @throws RemovedException if the member has been removed
+     * @throws IOException if the member has already started with another data directory
      */
     DataFolder.BootstrapResult found(Identity identity) throws IOException {
         MemberId id = identity.memberId();
@@ -58,7 +58,7 @@ record Bootstrap(BiFunction<Collection<MemberUrl>, Duration, List<ClusterInfo>> 
             if (told.membership().clusterId().equals(founding.clusterId())) {
                 checkIsNew(told, id);
             }
-            // Flags do not tell the ID of a member that has moved or joined later.
+            // The ID of a member that changed its URLs or joined later cannot be derived from the flags.
             for (ClusterMember member : told.membership().members()) {
                 if (places(member.peerUrls()).equals(here)) {
                     checkIsNew(told, member.id());
@@ -81,12 +81,11 @@ record Bootstrap(BiFunction<Collection<MemberUrl>, Duration, List<ClusterInfo>> 
     }
 
     /**
-     * The first start of a member that was added.
+     * Bootstraps a member that was added to an existing cluster.
      *
-     * @param name its name
-     * @param initial all members by their names, as {@code --initial-cluster} has them
-     * @param data of its directory
-     * @throws IOException when no member answers, when it was not added, or has started before with another data directory
+     * @param initial the peer URLs by member name, from {@code --initial-cluster}
+     * @throws IOException if no peer responds, or this member was not added or has already started with another data
+     *     directory
      */
     DataFolder.BootstrapResult join(String name, SortedMap<String, List<MemberUrl>> initial, DataId data)
             throws IOException {
@@ -105,7 +104,7 @@ record Bootstrap(BiFunction<Collection<MemberUrl>, Duration, List<ClusterInfo>> 
         return new DataFolder.BootstrapResult(identity, Optional.of(ClusterInfoCodec.encode(newest)));
     }
 
-    /** Each member must be named, and none that is not one. */
+    /** Returns this member's ID, after checking that {@code initial} lists exactly the cluster's members. */
     private static MemberId matched(Membership membership, String name, SortedMap<String, List<MemberUrl>> initial)
             throws IOException {
         if (membership.members().size() != initial.size()) {
@@ -152,7 +151,7 @@ record Bootstrap(BiFunction<Collection<MemberUrl>, Duration, List<ClusterInfo>> 
         return urls.stream().map(MemberUrl::text).collect(Collectors.joining(" ", "[", "]"));
     }
 
-    /** Names of the same host are the same place, as in etcd. */
+    /** Resolves URLs to addresses, so that aliases of a host compare equal, as in etcd. */
     private static Set<String> places(List<MemberUrl> urls) {
         return urls.stream().map(Bootstrap::place).collect(Collectors.toCollection(TreeSet::new));
     }
@@ -161,7 +160,7 @@ record Bootstrap(BiFunction<Collection<MemberUrl>, Duration, List<ClusterInfo>> 
         try {
             return InetAddress.getByName(url.host()).getHostAddress() + ":" + url.port();
         } catch (UnknownHostException e) {
-            return url.text(); // Nothing else is the same then.
+            return url.text(); // An unresolvable URL matches only itself.
         }
     }
 }

@@ -24,9 +24,9 @@ record ClientListeners(NodeConfig config) {
     private static final Logger LOG = LoggerFactory.getLogger(ClientListeners.class);
 
     /**
-     * The listeners for clients.
+     * Returns the settings of the client listeners.
      *
-     * @throws IOException with one line for the user if the TLS files are unusable
+     * @throws IOException with a one-line message if the TLS files are unusable
      */
     ApiSettings forClients() throws IOException {
         List<Listener> listeners = new ArrayList<>();
@@ -39,7 +39,10 @@ record ClientListeners(NodeConfig config) {
         return settings(listeners);
     }
 
-    /** Starts a server for each metrics URL. One that fails is skipped with a warning, because earlier releases start with it. */
+    /**
+     * Starts a server for each metrics URL. An unusable URL is skipped with a warning, because earlier releases
+     * accepted it.
+     */
     List<ApiServer> serveMetrics(Metrics metrics, Api api) {
         List<ApiServer> servers = new ArrayList<>();
         for (NodeUrl url : config.urls().listenMetrics()) {

@@ -17,12 +17,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/**
- * The identity of this member by its flags.
- *
- * @param config the flags
- * @param bootstrap asks others
- */
+/** Derives this member's identity from its flags. */
 record ConfiguredIdentity(NodeConfig config, Bootstrap bootstrap) implements DataFolder.IdentitySource {
     @Override
     public String name() {
@@ -55,7 +50,7 @@ record ConfiguredIdentity(NodeConfig config, Bootstrap bootstrap) implements Dat
             return Optional.ofNullable(founders().get(config.name()))
                     .map(urls -> MemberId.founding(urls, config.cluster().token()));
         } catch (ConfigException e) {
-            // On a restart etcd ignores these flags, so a broken one is no error either.
+            // etcd ignores these flags on a restart, so an invalid value is not an error.
             return Optional.empty();
         }
     }

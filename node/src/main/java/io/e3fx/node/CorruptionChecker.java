@@ -124,7 +124,10 @@ final class CorruptionChecker implements AutoCloseable {
         }
     }
 
-    /** The same at the revision of the last compaction, until all members have agreed on it. Blocks. */
+    /**
+     * If this member is the leader, compares hashes at the last compacted revision, unless all members have already
+     * agreed on it. Blocks.
+     */
     void checkCompaction() {
         State state = consensus.applied().state();
         long compactedRevision = state.v3().keyspace().compactedRevision();

@@ -7,10 +7,10 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The last message of a member that cannot go on.
+ * The message that a member logs before it exits on a fatal error.
  *
- * @param line one line for the operator
- * @param trace where in the program it was, when the program itself is to blame; a full disk needs no trace
+ * @param line a one-line message for the operator
+ * @param trace the exception to log if it indicates a bug; empty for I/O errors such as a full disk
  */
 record FatalMessage(String line, Optional<Throwable> trace) {
     /** How Linux, macOS and Windows report a full disk. */
@@ -20,7 +20,7 @@ record FatalMessage(String line, Optional<Throwable> trace) {
     private static final int MAX_CAUSES = 10;
 
     static FatalMessage of(String what, Throwable failure) {
-        // Ratis wraps the error of the system in exceptions that do not repeat it.
+        // Ratis wraps the OS error in exceptions that omit its message.
         Optional<String> diskFull = Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
                 .limit(MAX_CAUSES)
                 .flatMap(cause -> DISK_FULL.stream().filter(String.valueOf(cause.getMessage())::contains))

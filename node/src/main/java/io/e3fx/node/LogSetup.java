@@ -18,8 +18,8 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Sets the logger up by the settings. To be called before the first logger is made, which reads the properties of the system
- * once. Without settings, {@code simplelogger.properties} counts.
+ * Configures logging. Must run before the first logger is created, because the system properties are read only once.
+ * The defaults are in {@code simplelogger.properties}.
  */
 final class LogSetup {
     private static final String PROPERTY = "org.slf4j.simpleLogger.";
@@ -27,9 +27,9 @@ final class LogSetup {
     private LogSetup() {}
 
     /**
-     * Sets the log up.
+     * Applies the logging settings.
      *
-     * @throws IOException with one line for the user when a file can't be opened
+     * @throws IOException with a one-line message if a log file cannot be opened
      */
     static void apply(Logging logging) throws IOException {
         String level = logging.level().name().toLowerCase(Locale.ROOT);
@@ -43,8 +43,8 @@ final class LogSetup {
             System.setProperty(PROPERTY + "log.org.eclipse.jetty", level);
         }
         if (!logging.outputs().equals(List.of(LogOutput.Standard.ERROR))) {
-            // The logger can write to one of the two streams or begin a file anew. A member writes
-            // nothing else to this stream.
+            // SimpleLogger can only write to a standard stream or truncate a file. A member does not otherwise use
+            // stdout.
             System.setOut(stream(logging.outputs()));
             System.setProperty(PROPERTY + "logFile", "System.out");
         }
@@ -73,7 +73,7 @@ final class LogSetup {
         }
     }
 
-    /** Writes to several streams; when one fails, the others go on. */
+    /** Writes to several streams; a failure of one stream does not affect the others. */
     private static final class Several extends OutputStream {
         private final List<OutputStream> streams;
 

@@ -18,8 +18,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One member of a cluster, in the foreground. Ends with status 0 when it is stopped, 2 when the flags cannot be parsed and 1
- * for all else, as etcd does; what went wrong is one line on standard error.
+ * Runs one cluster member in the foreground. As in etcd, the exit status is 0 after a normal stop, 2 if the flags
+ * cannot be parsed, and 1 otherwise. Errors are reported in one line on standard error.
  */
 public final class Main {
     private static final int STOPPED = 0;
@@ -53,12 +53,12 @@ public final class Main {
             fail(e);
         }
         Logger log = LoggerFactory.getLogger(Main.class);
-        // The gRPC inside Ratis writes there; below warnings it writes for its own developers.
+        // Ratis's shaded gRPC uses java.util.logging, and logs only internal details below WARNING.
         java.util.logging.Logger.getLogger("").setLevel(Level.WARNING);
         warnings.forEach(log::warn);
         try {
             End end = new End();
-            // Whatever it was that has ended so is missing from now on.
+            // The member cannot work correctly once one of its threads has died.
             Thread.setDefaultUncaughtExceptionHandler(
                     (thread, failure) -> end.failed("thread " + thread.getName(), failure));
             Runtime.getRuntime()
@@ -101,12 +101,12 @@ public final class Main {
             OwnerWatch.await(System.in, unless, OwnerWatch.INTERVAL);
             System.exit(STOPPED);
         } catch (InterruptedException e) {
-            // No other code has this thread to interrupt it.
+            // Not expected: no other code holds a reference to this thread.
             Thread.currentThread().interrupt();
         }
     }
 
-    /** How the process ends once the member runs. */
+    /** Terminates the process on a stop, a fatal error or removal from the cluster. */
     private static final class End implements TerminationListener {
         private volatile @Nullable Node node;
         private volatile boolean isRemoved;
@@ -119,11 +119,11 @@ public final class Main {
             if (isRemoved) {
                 tell(new RemovedException());
             }
-            // A signal would else make the status 128 and more, as if something had gone wrong.
+            // Otherwise a signal would yield an exit status of 128 or more, which suggests a failure.
             Runtime.getRuntime().halt(STOPPED);
         }
 
-        /** Nothing may be tidied up any more. */
+        /** Halts immediately, because cleanup is no longer safe. */
         @Override
         public void failed(String what, Throwable cause) {
             FatalMessage message = FatalMessage.of(what, cause);
@@ -132,7 +132,7 @@ public final class Main {
             Runtime.getRuntime().halt(FAILED);
         }
 
-        /** Returns at once, for this is called by what is closed then. */
+        /** Exits on another thread, because the shutdown closes the calling component. */
         @Override
         public void removed() {
             isRemoved = true;

@@ -7,11 +7,10 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The hashes of the v3 keys of several members, at the same revision and compaction.
+ * The v3 keyspace hashes of several members, at the same revision and compaction.
  *
- * @param revision at which they were computed
- * @param byMember without the members that could not be compared
- * @param members the size of the cluster
+ * @param byMember excludes members that could not be compared
+ * @param members the cluster size
  */
 record MemberHashes(long revision, Map<MemberId, Integer> byMember, int members) {
     MemberHashes {
@@ -26,7 +25,7 @@ record MemberHashes(long revision, Map<MemberId, Integer> byMember, int members)
         return byMember.size() == members;
     }
 
-    /** The members that differ from another one and have no majority of the cluster on their side. */
+    /** If the hashes differ, returns the members whose hash is not shared by a majority of the cluster. */
     List<MemberId> suspects() {
         return byMember.entrySet().stream()
                 .filter(entry -> !agree() && Collections.frequency(byMember.values(), entry.getValue()) <= members / 2)

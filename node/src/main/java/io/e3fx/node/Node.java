@@ -64,11 +64,11 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A running member: builds every object and owns the order of start and close. */
+/** A running member. Wires all components and defines their startup and shutdown order. */
 final class Node implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(Node.class);
 
-    /** At a restart; those that run answer in milliseconds. */
+    /** The timeout for querying peers on a restart; running peers respond within milliseconds. */
     private static final Duration ASKING_PEERS = Duration.ofSeconds(1);
 
     private final Deque<AutoCloseable> opened = new ArrayDeque<>();
@@ -78,12 +78,11 @@ final class Node implements AutoCloseable {
     /**
      * Starts a member.
      *
-     * @param config its settings
-     * @param commandLine what they come from, as {@code /debug/vars} shows it
-     * @param terminationListener hears when its life ends; should end the process
-     * @param ready called when the member serves, on a thread that must not be kept
-     * @throws RemovedException when it was removed from its cluster
-     * @throws IOException with one line for the user; nothing is left open then
+     * @param commandLine the arguments, as shown by {@code /debug/vars}
+     * @param terminationListener notified when the member fails or is removed; should exit the process
+     * @param ready called when the member is ready; must not block
+     * @throws RemovedException if the member has been removed from its cluster
+     * @throws IOException with a one-line message, after all resources have been closed
      */
     static Node start(
             NodeConfig config, List<String> commandLine, TerminationListener terminationListener, Runnable ready)
@@ -203,7 +202,7 @@ final class Node implements AutoCloseable {
                 startedAt);
         Runnable serve = () -> {
             readiness.ready();
-            // Test containers and scripts wait for these words of etcd.
+            // Test containers and scripts wait for this etcd log message.
             log.info("ready to serve client requests");
             ready.run();
         };
@@ -217,7 +216,7 @@ final class Node implements AutoCloseable {
         V3PeriodicProposals v3Proposals = v3Upkeep(consensus, clock, identity, config);
         closedLast(new PeriodicProposals(consensus, clock, publication, published, v3Proposals))
                 .start();
-        // The first step of a stop.
+        // Runs first on shutdown.
         opened.push(consensus::prepareToStop);
     }
 
@@ -332,7 +331,7 @@ final class Node implements AutoCloseable {
         };
     }
 
-    /** A member that was removed, maybe while it was down, does not come back. */
+    /** Prevents a removed member from starting, even if it was removed while it was down. */
     private static void checkStays(DataFolder folder, RaftSettings settings, PeerQuestions questions)
             throws IOException {
         boolean isRemoved = folder.hasLeft()
@@ -344,7 +343,7 @@ final class Node implements AutoCloseable {
         }
     }
 
-    /** Keeps in mind that the member has left. */
+    /** Records the member's removal in the data directory before notifying the delegate. */
     private record FateOf(DataFolder folder, TerminationListener terminationListener) implements TerminationListener {
         @Override
         public void failed(String what, Throwable cause) {
@@ -356,14 +355,14 @@ final class Node implements AutoCloseable {
             try {
                 folder.leave();
             } catch (IOException e) {
-                // The next start learns it from the others again.
+                // On its next start the member learns of the removal from its peers.
                 log.warn("cannot record that this member was removed: {}", e.toString());
             }
             terminationListener.removed();
         }
     }
 
-    /** Stops in the reverse order of the start; what fails to stop is logged and does not keep the rest from it. */
+    /** Closes the components in reverse startup order. A failure is logged, and the shutdown continues. */
     @Override
     public void close() {
         log.info("stopping");
@@ -393,7 +392,7 @@ final class Node implements AutoCloseable {
                 .toList();
     }
 
-    /** Before anything is opened: the libraries' own ways to tell of a taken port are long, or the end of the process. */
+    /** Checks the ports up front, because the libraries report a port conflict verbosely or by exiting the process. */
     private static void checkFree(List<InetSocketAddress> addresses) throws IOException {
         for (InetSocketAddress address : addresses) {
             try (ServerSocket probe = new ServerSocket()) {

@@ -15,32 +15,31 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Waits for the end of the program that runs this member, which holds a pipe open, and ends the member then, unless it is to
- * stay. A member that has stayed ends later, when the file that lets it stay is gone and no owner holds the file {@code lock}
- * beside it.
+ * Waits for the owner process to exit, which closes a pipe to this member. The member then exits too, unless it is
+ * detached. A detached member exits once its marker file is deleted and no owner holds the adjacent {@code lock} file.
  */
 final class OwnerWatch {
     private static final Logger log = LoggerFactory.getLogger(OwnerWatch.class);
 
-    /** Often enough for members to be gone within seconds; two looks at files are next to nothing. */
+    /** Short enough for members to exit within seconds; checking two files is cheap. */
     static final Duration INTERVAL = Duration.ofSeconds(1);
 
     private OwnerWatch() {}
 
     /**
-     * Returns when this member is to end.
+     * Blocks until this member should exit.
      *
-     * @param pipe nothing is written to it, only its end counts
-     * @param stay while this file exists, the pipe's end means nothing
-     * @param interval between two looks at the file
+     * @param pipe carries no data; EOF signals that the owner has exited
+     * @param stay a marker file; EOF is ignored while it exists
+     * @param interval the polling interval for the marker file
      */
     static void await(InputStream pipe, Optional<Path> stay, Duration interval) throws InterruptedException {
         try {
             while (pipe.read() >= 0) {
-                // The content of the pipe means nothing; only its end does.
+                // Discard any data and wait for EOF.
             }
         } catch (IOException e) {
-            // A broken pipe is an end too.
+            // Treat a broken pipe as EOF.
             log.info("standard input failed: {}", e.toString());
         }
         if (stay.filter(Files::exists).isEmpty()) {
@@ -54,7 +53,7 @@ final class OwnerWatch {
         log.info("this member is no longer detached and has no owner process");
     }
 
-    /** Whether a process holds the lock, or the system does not tell. */
+    /** Returns true if a process holds the lock, or if that cannot be determined. */
     static boolean isHeld(Path file) {
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE);
                 FileLock lock = channel.tryLock()) {

@@ -19,17 +19,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes the regular proposals: the leader expires keys and sets the cluster's version; every member tells its name and client
- * URLs once after each start. One thread of its own, which only proposes.
+ * Makes periodic proposals on a dedicated thread. The leader expires keys and sets the cluster version; every member
+ * publishes its name and client URLs once per start.
  */
 final class PeriodicProposals implements AutoCloseable {
-    /** As etcd's: a key is gone 0 to 0.5 s after its expiration (case ttl-expiry). */
+    /** As in etcd, a key is deleted within 0.5 s of its expiration (case ttl-expiry). */
     private static final Duration TICK = Duration.ofMillis(500);
 
-    /** While compaction frees memory, or writes may fill the quota. */
+    /** The tick interval while compaction is freeing memory or writes may fill the quota. */
     private static final Duration HURRIED_TICK = Duration.ofMillis(20);
 
-    /** The version of the API that all members of a cluster speak, as etcd 3.4 tells it. */
+    /** The cluster version, as etcd 3.4 reports it. */
     private static final String CLUSTER_VERSION = "3.4.0";
 
     private static final String NO_LEADER_HINT =
@@ -51,11 +51,10 @@ final class PeriodicProposals implements AutoCloseable {
     private boolean isHurried;
 
     /**
-     * Begins with {@link #start}.
+     * Creates an instance that is idle until {@link #start}.
      *
-     * @param publication what this member tells of itself
-     * @param published called when this member has applied that
-     * @param v3 what the store of the v3 API needs
+     * @param publication this member's attributes
+     * @param published called when this member has applied the publication
      */
     PeriodicProposals(
             Consensus consensus,
@@ -93,8 +92,8 @@ final class PeriodicProposals implements AutoCloseable {
     }
 
     /**
-     * Publishes name and client URLs, again and again until it is done: before that the others do not know where this
-     * member's clients are.
+     * Publishes the name and client URLs, retrying until it succeeds; until then the peers do not know this member's
+     * client URLs.
      */
     private void publish() {
         try {
@@ -124,10 +123,10 @@ final class PeriodicProposals implements AutoCloseable {
         }
         try {
             if (isDone) {
-                // A new leader has something to do at once: it sets the version of a new cluster.
+                // Tick immediately, so that the leader of a new cluster sets the cluster version.
                 ticker.execute(this::tick);
             } else {
-                // Not at once: a member that is full or ends refuses without waiting.
+                // Delay the retry: an overloaded or stopping member rejects proposals immediately.
                 var _ = ticker.schedule(this::publish, interval.toMillis(), TimeUnit.MILLISECONDS);
             }
         } catch (RejectedExecutionException e) {
@@ -135,7 +134,7 @@ final class PeriodicProposals implements AutoCloseable {
         }
     }
 
-    /** One step; on the ticker's thread. */
+    /** Runs on the ticker thread. */
     void tick() {
         try {
             Leadership leadership = consensus.leadership();
@@ -150,7 +149,7 @@ final class PeriodicProposals implements AutoCloseable {
         } catch (RejectedExecutionException e) {
             log.debug("closed during a tick", e);
         } catch (RuntimeException e) {
-            // The ticker must go on: without it nothing would ever expire.
+            // The ticker must keep running, or nothing would ever expire.
             log.warn("periodic proposals failed", e);
         }
     }

@@ -7,7 +7,10 @@ import io.e3fx.node.stats.Metrics;
 import io.e3fx.node.stats.PeerMetrics;
 import java.time.Duration;
 
-/** Hands what {@code raft} measures to the counters of {@code stats}; neither knows the other. Thread-safe. */
+/**
+ * Forwards measurements from {@code raft} to the counters in {@code stats}, which keeps the two packages independent.
+ * Thread-safe.
+ */
 final class RaftMetrics implements Measurements {
     private final SavedReadCounts reads;
     private final MemberCounters stats;
@@ -39,7 +42,7 @@ final class RaftMetrics implements Measurements {
         peers.answered(follower.text(), roundTrip);
     }
 
-    /** Counts no heartbeat in /v2/stats/leader, as etcd. */
+    /** As in etcd, heartbeats are not counted in /v2/stats/leader. */
     @Override
     public void heartbeatAnswered(MemberId follower, Duration roundTrip) {
         peers.answered(follower.text(), roundTrip);

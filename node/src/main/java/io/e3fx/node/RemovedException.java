@@ -2,7 +2,10 @@ package io.e3fx.node;
 
 import java.io.IOException;
 
-/** The member was removed from the cluster for good: it ends, or does not start, and that is no failure. */
+/**
+ * Signals that the member was permanently removed from the cluster. The process exits, or does not start, with a
+ * success status.
+ */
 final class RemovedException extends IOException {
     private static final long serialVersionUID = 1L;
 

@@ -15,9 +15,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the counters of reads over restarts: they are this member's own and no part of the replicated state. Saved with each
- * snapshot and at an orderly stop, so that a crash loses the counts since the newest snapshot, as with etcd. The log reports
- * a file that cannot be read or written, which stops nothing. Thread-safe.
+ * Persists the read counters, which are local to this member and not replicated. They are saved with each snapshot and
+ * on a clean shutdown, so a crash loses the counts since the last snapshot, as in etcd. I/O errors are only logged.
+ * Thread-safe.
  */
 final class SavedReadCounts implements AutoCloseable {
     private static final String FOUND = "reads.found";
@@ -34,18 +34,17 @@ final class SavedReadCounts implements AutoCloseable {
         this.stats = stats;
     }
 
-    /** Goes on from what {@code file} holds; from nothing when it is not there or damaged. */
+    /** Loads the counters from {@code file}, or starts at zero if it is missing or corrupt. */
     static SavedReadCounts open(Path file, InstantSource clock) {
         ReadCounts.Reading saved = load(file);
         return new SavedReadCounts(file, MemberCounters.startingAt(saved, clock), saved);
     }
 
-    /** This member's counters, which go on from there. */
     MemberCounters stats() {
         return stats;
     }
 
-    /** Writes the file if anything was read since. */
+    /** Writes the file if the counters have changed since the last save. */
     synchronized void save() {
         ReadCounts.Reading now = stats.reads().read();
         if (now.equals(saved)) {

@@ -19,11 +19,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The service manager that has started this process and waits until it serves: systemd, for a unit with {@code Type=notify}.
- * It listens on a datagram socket of Linux, which Java itself does not have, and listens to this process alone, so that no
- * other program can send the message.
+ * Sends the readiness notification to systemd, for units with {@code Type=notify}. Uses native calls, because Java has
+ * no Unix datagram sockets and systemd accepts the message only from this process, not from a helper program.
  *
- * @param socket its address: a path, or a name without a file behind an at sign
+ * @param socket a path, or an abstract socket name prefixed with an at sign
  */
 record ServiceManager(String socket) {
     /** The variable with the address of systemd's socket. */
@@ -35,14 +34,14 @@ record ServiceManager(String socket) {
     private static final int AF_UNIX = 1;
     private static final int SOCK_DGRAM = 2;
 
-    /** The waiting service manager, by the variables of this process. */
+    /** Returns the service manager named in the environment, if any. */
     static Optional<ServiceManager> of(Map<String, String> environment) {
         return Optional.ofNullable(environment.get(VARIABLE))
                 .filter(socket -> !socket.isEmpty())
                 .map(ServiceManager::new);
     }
 
-    /** Tells it that this process serves; a failure is logged. */
+    /** Reports that this process is ready; a failure is logged. */
     void tellReady() {
         try (Arena arena = Arena.ofConfined()) {
             MemorySegment address = address(arena);
@@ -56,12 +55,12 @@ record ServiceManager(String socket) {
                 log.warn("cannot send the readiness notification {}={}", VARIABLE, socket);
             }
         } catch (Throwable e) {
-            // Functions of the system are declared to throw anything.
+            // MethodHandle.invokeExact declares Throwable.
             log.warn("readiness notification failed {}={}", VARIABLE, socket, e);
         }
     }
 
-    /** The structure {@code sockaddr_un}; a name without a file begins with a zero byte and has none at its end. */
+    /** Builds a {@code sockaddr_un}. An abstract name starts with a zero byte and is not zero-terminated. */
     private MemorySegment address(Arena arena) {
         byte[] path = socket.getBytes(StandardCharsets.UTF_8);
         boolean hasFile = path[0] != '@';

@@ -4,7 +4,7 @@ import io.e3fx.node.machine.Applied;
 import io.e3fx.node.machine.StateListener;
 import java.util.List;
 
-/** Tells several listeners, one after the other. */
+/** Notifies several listeners in order. */
 record StateListeners(List<StateListener> all) implements StateListener {
     StateListeners(StateListener... all) {
         this(List.of(all));

@@ -15,8 +15,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
 
 /**
- * Makes the regular proposals for the store of the v3 API: each member tells its quota; the leader compacts old history and
- * has all members free its memory. Confined to the ticker.
+ * Makes the periodic proposals for the v3 store. Each member publishes its quota; the leader compacts old history and
+ * drives the sweep that frees its memory on all members. Confined to the ticker thread.
  */
 final class V3PeriodicProposals {
     /** How long after a write more writes are expected. */
@@ -34,17 +34,16 @@ final class V3PeriodicProposals {
     private long writtenNanos;
 
     /**
-     * How much a member lets the store take.
+     * A member's storage quota.
      *
-     * @param member its ID
-     * @param bytes 0 when it sets no bound
+     * @param bytes 0 for no limit
      */
     record Quota(long member, long bytes) {}
 
     /**
-     * Proposes nothing before the first {@link #tick}.
+     * Creates an instance that is idle until the first {@link #tick}.
      *
-     * @param leases proposes what the time of leases asks for
+     * @param leases proposes the lease expirations and checkpoints that are due
      */
     V3PeriodicProposals(
             Consensus consensus,
@@ -62,7 +61,7 @@ final class V3PeriodicProposals {
     }
 
     /**
-     * Proposes what is next, unless the last proposal is still in flight.
+     * Makes the next proposal, unless the previous one is still in flight.
      *
      * @return whether the next call should come soon, because memory is being freed or writes may fill the quota
      */
@@ -96,7 +95,7 @@ final class V3PeriodicProposals {
         if (old.isPresent()) {
             return Optional.of(v3(new V3Request.Compact(old.getAsLong())));
         }
-        // Each batch lets go of some of what compaction has forgotten.
+        // Each applied batch frees part of the compacted history.
         return state.v3().keyspace().isSweepLeft()
                 ? Optional.of(new Command.Barrier(clock.instant()))
                 : Optional.empty();

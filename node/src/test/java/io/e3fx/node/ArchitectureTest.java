@@ -19,7 +19,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The walls between the packages, as docs/architecture.md draws them. */
+/** Checks the package dependency rules in docs/architecture.md. */
 @AnalyzeClasses(packages = "io.e3fx.node", importOptions = ImportOption.DoNotIncludeTests.class)
 class ArchitectureTest {
     private static final String ROOT = "io.e3fx.node";
@@ -102,7 +102,7 @@ class ArchitectureTest {
     static final ArchRule metricsUseNoOtherApi =
             onlyUses("api.metrics", "api.http", "machine", "v2", "v3", "cluster", "stats");
 
-    /** Only what every member agrees on, the machine, has both; the root package puts their APIs together. */
+    /** Only the state machine depends on both versions; the root package wires their APIs together. */
     @ArchTest
     static final ArchRule v2DoesNotKnowV3 = strangers("v2", "v3");
 
@@ -183,7 +183,7 @@ class ArchitectureTest {
             .orShould()
             .callMethod(System.class, "getenv", String.class);
 
-    /** Neither the values nor the API of one version know those of the other. */
+    /** Forbids the data and API packages of one version to depend on those of the other. */
     private static ArchRule strangers(String one, String other) {
         return noClasses()
                 .that()

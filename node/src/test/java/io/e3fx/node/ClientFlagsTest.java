@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What clients and peers see of the flags about connections, logins and certificates. */
+/** Tests the connection, login and certificate flags, as seen by clients and peers. */
 @Timeout(120)
 class ClientFlagsTest {
     private static final String KEY = "{\"key\":\"aw==\"}";

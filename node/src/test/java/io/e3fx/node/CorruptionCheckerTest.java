@@ -153,7 +153,7 @@ class CorruptionCheckerTest implements TerminationListener, StateListener {
         return consensus.applied().state().v3().spaceQuota().alarms();
     }
 
-    /** One key that has had these values, from revision 2 on. */
+    /** Returns a state in which one key was set to each value in turn, starting at revision 2. */
     private static State state(String... values) {
         State state = State.founding(THREE);
         for (String value : values) {

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** That of a member on its own: it leads whatever is asked for, unless it is told to fail. */
+/** A fake for a single member. Every operation succeeds unless a failure is injected. */
 public final class InMemoryAdministration implements Administration {
     public static final MemberId FOLLOWER = new MemberId(0xabc);
 
@@ -25,12 +25,12 @@ public final class InMemoryAdministration implements Administration {
         this.consensus = consensus;
     }
 
-    /** From now on nothing can be changed any more. */
+    /** Makes all later changes fail. */
     public void failWith(Exception newFailure) {
         failure = Optional.of(newFailure);
     }
 
-    /** The last member that was to be made leader. */
+    /** Returns the target of the last leadership transfer. */
     public Optional<MemberId> madeLeader() {
         return madeLeader;
     }

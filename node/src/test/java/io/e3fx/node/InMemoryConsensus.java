@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** A cluster of one without a disk: applies at once, on the thread that proposes, one command after the other. */
+/** A single-member, in-memory cluster that applies commands serially on the proposing thread. */
 public final class InMemoryConsensus implements Consensus {
     private final Instant since = Instant.now();
     private final MemberId self;
@@ -30,17 +30,16 @@ public final class InMemoryConsensus implements Consensus {
         this.applied = new Applied(start, 1, 1);
     }
 
-    /** From now on nothing is proposed or read through the cluster any more. */
+    /** Makes all later proposals and read barriers fail. */
     public void failWith(Exception newFailure) {
         failure = Optional.of(newFailure);
     }
 
-    /** From now on nobody leads. */
     public void loseLeader() {
         hasLeader = false;
     }
 
-    /** Another member's snapshot takes the place of the state. */
+    /** Simulates installing another member's snapshot. */
     public synchronized void replaceWith(State state) {
         applied = new Applied(state, applied.raftIndex() + 100, applied.raftTerm());
         listener.replaced(applied);
@@ -58,12 +57,12 @@ public final class InMemoryConsensus implements Consensus {
                 : CompletableFuture.completedFuture(apply(command));
     }
 
-    @SuppressWarnings("unchecked") // The only outcome is that of the only command.
+    @SuppressWarnings("unchecked") // A batch of one command has that command's outcome.
     private synchronized <R> Committed<R> apply(Command<R> command) {
         return new Committed<>((R) applyTogether(List.of(command)).getFirst(), applied);
     }
 
-    /** Applies all as one entry of the log: only the state behind all of them is seen. */
+    /** Applies the commands as one log entry, so that intermediate states are not visible. */
     public synchronized List<?> applyTogether(List<Command<?>> commands) {
         batches++;
         Batch batch = new Batch(new Origin(self, 1), batches, commands);

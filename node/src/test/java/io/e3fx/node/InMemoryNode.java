@@ -38,12 +38,12 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
-/** A member that keeps all in memory, to try the HTTP side with curl, the conformance cases or a load generator. */
+/** An in-memory member for testing the HTTP layer with curl, the conformance cases or a load generator. */
 public final class InMemoryNode implements AutoCloseable {
     private static final String NAME = "default";
     private static final List<MemberUrl> PEER_URLS = List.of(new MemberUrl("http://localhost:2380"));
 
-    /** The token for its administration. */
+    /** The admin token. */
     public static final String TOKEN = "0123456789abcdef".repeat(4);
 
     private final WatchHub hub;
@@ -95,7 +95,7 @@ public final class InMemoryNode implements AutoCloseable {
         consensus.propose(new Command.DecideClusterVersion("3.4.0", clock.instant()));
     }
 
-    /** One as it is without flags, but for orders to make things go wrong, which it takes. */
+    /** Starts a member with default settings and fault injection enabled. */
     public static InMemoryNode start() throws IOException {
         return start(0);
     }
@@ -139,7 +139,7 @@ public final class InMemoryNode implements AutoCloseable {
         return new FaultInjection(new Faults(System::nanoTime), new ShiftedClock(InstantSource.system()));
     }
 
-    /** Starts a member without faults on purpose. */
+    /** Starts a member with fault injection disabled. */
     public static InMemoryNode startWithoutFaults() throws IOException {
         return started(withoutFaults());
     }
@@ -203,7 +203,7 @@ public final class InMemoryNode implements AutoCloseable {
         server.close();
     }
 
-    /** Serves on the port that is the only argument until the process ends. */
+    /** Serves on the port given as the only argument until the process exits. */
     public static void main(String[] args) throws IOException {
         InMemoryNode node = start(Integer.parseInt(args[0]));
         ScheduledExecutorService ticker = Executors.newSingleThreadScheduledExecutor();

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** When a member ends because its owner has. */
+/** Tests that a member exits when its owner process does. */
 @Timeout(30)
 class OwnerWatchTest {
     private static final Duration INTERVAL = Duration.ofMillis(5);

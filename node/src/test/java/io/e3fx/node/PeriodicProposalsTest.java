@@ -169,7 +169,7 @@ class PeriodicProposalsTest {
                         .orElseThrow()
                         .clientUrls())
                 .isEqualTo(PUBLICATION.clientUrls());
-        // The ticker has one thread: what comes next shows that nothing was published in between.
+        // The ticker is single-threaded, so the next proposal proves that nothing was published in between.
         cluster.role = Leadership.Role.LEADER;
         assertThat(cluster.take()).isEqualTo(SETTLE);
     }
@@ -209,7 +209,7 @@ class PeriodicProposalsTest {
 
     private record Waiting<R>(Command<R> command, CompletableFuture<Consensus.Committed<R>> result) {}
 
-    /** Keeps what is proposed until the test says what becomes of it. */
+    /** Holds each proposal until the test applies or fails it. */
     private static final class Cluster implements Consensus {
         private final BlockingQueue<Command<?>> proposed = new LinkedBlockingQueue<>();
         private final BlockingQueue<Waiting<?>> waiting = new LinkedBlockingQueue<>();
@@ -253,7 +253,7 @@ class PeriodicProposalsTest {
             applied = new Applied(applied.state().apply(command).next(), applied.raftIndex() + 1, 1);
         }
 
-        /** The oldest proposal is applied. */
+        /** Applies the oldest pending proposal. */
         void land() {
             proposed.remove();
             land(waiting.remove());
@@ -265,7 +265,7 @@ class PeriodicProposalsTest {
             proposal.result().complete(new Committed<>(transition.outcome(), applied));
         }
 
-        /** The oldest proposal fails. */
+        /** Fails the oldest pending proposal. */
         void fail() {
             proposed.remove();
             waiting.remove().result().completeExceptionally(new NotCommittedException("no leader"));

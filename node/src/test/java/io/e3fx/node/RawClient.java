@@ -15,7 +15,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** One connection on which a test sends bytes and reads answers, to see what really goes over the wire. */
+/** A raw HTTP connection for tests that check the exact bytes on the wire. */
 public final class RawClient implements AutoCloseable {
     private static final int TIMEOUT_MILLIS = 10_000;
     private static final int SILENCE_MILLIS = 200;
@@ -27,7 +27,7 @@ public final class RawClient implements AutoCloseable {
         this(new Socket(InetAddress.getLoopbackAddress(), port));
     }
 
-    /** Takes over a socket that is connected. */
+    /** Takes ownership of a connected socket. */
     public RawClient(Socket socket) throws IOException {
         this.socket = socket;
         socket.setSoTimeout(TIMEOUT_MILLIS);
@@ -35,11 +35,10 @@ public final class RawClient implements AutoCloseable {
     }
 
     /**
-     * An answer.
+     * An HTTP response.
      *
-     * @param status its status
-     * @param headers by their names as they were spelled
-     * @param body decoded from its chunks
+     * @param headers by name, with the original capitalization
+     * @param body with any chunked encoding removed
      */
     public record Answer(int status, Map<String, String> headers, String body) {
         public String header(String name) {
@@ -77,7 +76,7 @@ public final class RawClient implements AutoCloseable {
         return this;
     }
 
-    /** Reads a whole answer to a request that was not HEAD. */
+    /** Reads a complete response to a non-HEAD request. */
     public Answer answer() throws IOException {
         Answer head = head();
         if (head.headers().containsKey("Content-Length")) {
@@ -112,7 +111,7 @@ public final class RawClient implements AutoCloseable {
         return chunk;
     }
 
-    /** True when nothing comes for a while, not even an end. */
+    /** Whether neither data nor EOF arrives within a short time. */
     public boolean isSilent() throws IOException {
         socket.setSoTimeout(SILENCE_MILLIS);
         try {
@@ -125,7 +124,7 @@ public final class RawClient implements AutoCloseable {
         }
     }
 
-    /** True when the server has ended the connection. */
+    /** Whether the server has closed the connection. */
     public boolean isAtEnd() throws IOException {
         return in.read() < 0;
     }

@@ -21,9 +21,9 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A data directory and a file of {@code save}, as a release with data format 2 wrote them, open whole and migrate to format 3. Both
- * hold compacted v3 history, two leases, a user and a v2 key. After its snapshot, the log of the directory adds a learner, is denied
- * a second one, and removes the first. Never record these files again.
+ * Checks that a data directory and a {@code save} file recorded in data format 2 load completely and migrate to format
+ * 3. Both contain compacted v3 history, two leases, a user and a v2 key. After its snapshot, the directory's log adds a
+ * learner, fails to add a second, and removes the first. Never re-record these files.
  */
 @Timeout(120)
 class RecordedFormatTest {

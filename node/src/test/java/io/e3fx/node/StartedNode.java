@@ -44,7 +44,7 @@ final class StartedNode implements AutoCloseable, TerminationListener {
         return new StartedNode(all, Map.of()).awaitReady();
     }
 
-    /** Starts the member with this index of a cluster of two. */
+    /** Starts one member of a two-member cluster. */
     static StartedNode member(Path folder, List<String> peerUrls, int index, String... flags) throws Exception {
         String clients = freeUrl();
         List<String> all = new ArrayList<>(List.of(

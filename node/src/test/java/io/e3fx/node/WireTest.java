@@ -4,7 +4,7 @@ import java.io.IOException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 
-/** What tests of the client port share: a member that keeps all in memory, and a connection to it. */
+/** The base class for client port tests; provides an in-memory member and a connection to it. */
 public abstract class WireTest {
     protected InMemoryNode node;
     protected RawClient client;

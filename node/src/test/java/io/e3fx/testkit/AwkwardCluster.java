@@ -18,7 +18,7 @@ import java.util.Optional;
  * {@code /other}, two leases and some history. The app's tests run every feature against every constant.
  */
 public enum AwkwardCluster {
-    /** The control. */
+    /** A healthy cluster, as the baseline. */
     TIDY(3),
 
     /** Nothing listens at the advertised URL. */
@@ -37,7 +37,7 @@ public enum AwkwardCluster {
         }
     },
 
-    /** The same with three members, of which the user can reach one. */
+    /** Like {@code TWINS} but with three members, of which the user can reach one. */
     TWIN_CLUSTERS(3) {
         @Override
         void arrange(Fixture fixture) {

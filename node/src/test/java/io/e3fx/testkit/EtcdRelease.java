@@ -16,7 +16,7 @@ import io.e3fx.node.api.http.StatusCode;
 import java.io.UncheckedIOException;
 import java.util.List;
 
-/** The release whose gRPC responses a cluster of the kit gives. */
+/** The etcd release whose gRPC responses a test cluster emulates. */
 public enum EtcdRelease {
     /** The responses of our members, unchanged. */
     V3_5,

@@ -34,7 +34,7 @@ import java.util.concurrent.CompletableFuture;
  */
 final class ReplicatedLog implements Consensus {
 
-    /** That of etcd and our members with default flags. */
+    /** The default request timeout of etcd and of our members. */
     private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(7);
 
     private static final Duration TICK = Duration.ofMillis(500);
@@ -100,7 +100,7 @@ final class ReplicatedLog implements Consensus {
         return result;
     }
 
-    @SuppressWarnings("unchecked") // The only outcome is that of the only command.
+    @SuppressWarnings("unchecked") // A batch of one command has that command's outcome.
     private <R> Committed<R> append(Command<R> command) {
         long raftIndex = committed.raftIndex() + 1;
         Batch batch = new Batch(origin, raftIndex, List.of(command));

@@ -49,7 +49,7 @@ final class Roundtrip implements InMemoryServer.HttpSink, Flow.Subscription {
         beforeDrop = Optional.of(before);
     }
 
-    /** Keeps it in the set until it ends. */
+    /** Adds this round trip to {@code open} until it completes. */
     void register(Set<Roundtrip> open) {
         open.add(this);
         onEnd(() -> open.remove(this));

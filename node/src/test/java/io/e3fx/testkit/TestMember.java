@@ -90,7 +90,7 @@ public final class TestMember {
         return name;
     }
 
-    /** Where clients reach it, which need not be what it advertises. */
+    /** Returns the address at which clients reach this member, which may differ from the advertised one. */
     public Endpoint endpoint() {
         return endpoint;
     }
@@ -111,7 +111,7 @@ public final class TestMember {
                         clock.instant()));
     }
 
-    /** Moves it to another address, as a port mapping does. It still advertises the old one. */
+    /** Moves this member to another address, as a port mapping does. It still advertises the old one. */
     public void listenAt(Endpoint address) {
         endpoint = address;
         disconnectClients();
@@ -122,12 +122,12 @@ public final class TestMember {
         List.copyOf(open).forEach(Roundtrip::abort);
     }
 
-    /** Partitions it from its peers. Clients still reach it and its stale data. */
+    /** Partitions this member from its peers. Clients can still reach it and read stale data. */
     public void isolate() {
         replica.setLink(ReplicatedLog.Link.DISCONNECTED);
     }
 
-    /** It still reports a leader, but applies nothing. */
+    /** Makes this member stop applying entries while it still reports a leader. */
     public void lag() {
         replica.setLink(ReplicatedLog.Link.LAGGING);
     }
@@ -152,7 +152,7 @@ public final class TestMember {
         disconnectClients();
     }
 
-    /** Starts it again with its data. */
+    /** Restarts this member with its existing data. */
     public void start() {
         if (!isRunning) {
             server.close();

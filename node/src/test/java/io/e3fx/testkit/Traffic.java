@@ -36,7 +36,10 @@ public final class Traffic {
         dropNextResponse(filter, () -> {});
     }
 
-    /** The same, with an action between the two. */
+    /**
+     * Drops the next matching response, running {@code meanwhile} after the request is executed and before the
+     * connection breaks.
+     */
     public void dropNextResponse(Predicate<SentRequest> filter, Runnable meanwhile) {
         rules.add(new Rule(filter, true, (_, roundtrip) -> roundtrip.dropResponse(meanwhile)));
     }
@@ -51,7 +54,7 @@ public final class Traffic {
         rules.add(new Rule(filter, true, (_, roundtrip) -> roundtrip.refuse()));
     }
 
-    /** Runs on the sender's thread, for what another client does just before. */
+    /** Runs an action on the sender's thread just before the next matching request, to simulate a concurrent client. */
     public void beforeNext(Predicate<SentRequest> filter, Runnable action) {
         rules.add(new Rule(filter, true, (_, _) -> action.run()));
     }
@@ -72,7 +75,7 @@ public final class Traffic {
         return taken;
     }
 
-    /** A request uses up at most one of the rules for a next request, so they can be queued. */
+    /** Each request consumes at most one one-shot rule, so several can be queued. */
     void intercept(SentRequest request, Roundtrip roundtrip) {
         synchronized (this) {
             requests.add(request);

@@ -24,7 +24,7 @@ import javafx.scene.control.PasswordField;
 import javafx.scene.control.TextField;
 import javafx.scene.layout.FlowPane;
 
-/** Says what a change of users, roles or the switch does, asks what it needs to know, and does it. */
+/** Explains a change to users, roles or authentication, collects its input, and applies it. */
 final class AccountDialog extends RequestDialog {
 
     private final Page page;
@@ -39,9 +39,9 @@ final class AccountDialog extends RequestDialog {
     private final PermissionFields permission;
 
     /**
-     * Asks.
+     * Creates the dialog.
      *
-     * @param done told what was typed when all is done
+     * @param done receives the input after the change has succeeded
      */
     AccountDialog(Page page, Action kind, AccountsViewModel model, Consumer<AccountForm> done) {
         super(
@@ -164,7 +164,7 @@ final class AccountDialog extends RequestDialog {
         };
     }
 
-    /** What keys begin with in the directory that is looked at. */
+    /** The key prefix of the selected directory. */
     private String directory() {
         Key path = page.cluster().chosenDirectory();
         if (path.isRoot()) {

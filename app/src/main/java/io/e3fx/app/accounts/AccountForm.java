@@ -15,18 +15,17 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What somebody typed about a user or role. What an action does not ask for, does not count. Immutable; no text of it shows the
- * password.
+ * The input of an account dialog. Fields that the action does not use are ignored. Immutable; {@code toString} omits
+ * the password.
  *
- * @param name of a user or role that is new, or who signs in
- * @param password the user's
- * @param again the same once more
- * @param roles those that the user shall have
- * @param permission what the role shall allow
+ * @param name the new user or role, or the user who signs in
+ * @param again the password confirmation
+ * @param roles the roles that the user should have
+ * @param permission the permission to grant to the role
  */
 record AccountForm(String name, String password, String again, Set<String> roles, Permission permission) {
 
-    /** What is wrong with it. */
+    /** A reason why the input is invalid. */
     enum Wrong {
         NAME,
         TAKEN,
@@ -40,7 +39,7 @@ record AccountForm(String name, String password, String again, Set<String> roles
         roles = Set.copyOf(roles);
     }
 
-    /** What keeps it from being done. */
+    /** Returns the first validation error, if any. */
     Optional<Wrong> wrong(Action action, Accounts now) {
         return switch (action) {
             case ENABLE, SET_PASSWORD -> wrongPassword();
@@ -52,7 +51,7 @@ record AccountForm(String name, String password, String again, Set<String> roles
         };
     }
 
-    /** A colon would end it where people sign in, a slash where the v2 API names it. */
+    /** A colon would end the name in the credentials, and a slash would end it in a v2 API path. */
     private Optional<Wrong> wrongName() {
         return name.matches("[^:/]+") ? Optional.empty() : Optional.of(Wrong.NAME);
     }
@@ -78,7 +77,7 @@ record AccountForm(String name, String password, String again, Set<String> roles
         };
     }
 
-    /** What is to be done, one after the other, when nothing is wrong and something is chosen that it is done with. */
+    /** Returns the changes to apply, in order. The input must be valid, and the action's target must be selected. */
     List<AccountChange> changes(Action action, AccountSelection chosen) {
         String user = chosen.user().map(User::name).orElse("");
         String role = chosen.line().map(line -> line.role().name()).orElse("");
@@ -105,7 +104,6 @@ record AccountForm(String name, String password, String again, Set<String> roles
         };
     }
 
-    /** Who was named. */
     Credentials credentials() {
         return new Credentials(name, password);
     }
@@ -125,7 +123,7 @@ record AccountForm(String name, String password, String again, Set<String> roles
         return changes;
     }
 
-    /** It takes a user root with the role root, and somebody who knows the password. */
+    /** Enabling authentication requires a root user with the root role and a known password. */
     static List<AccountChange> enabling(Accounts now, String password) {
         Credentials root = new Credentials(Role.ROOT, password);
         Optional<User> user = now.user(Role.ROOT);

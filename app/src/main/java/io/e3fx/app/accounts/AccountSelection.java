@@ -7,11 +7,10 @@ import io.e3fx.launcher.client.User;
 import java.util.Optional;
 
 /**
- * What is looked at, and what can be done with it. Immutable.
+ * The selected user and permission, and the actions available for them. Immutable.
  *
- * @param accounts users and roles as they were read last; absent before that
- * @param asking who is signed in
- * @param isReadOnly whether the connection changes nothing
+ * @param accounts the users and roles as last read; empty before the first read
+ * @param asking the user who is signed in
  */
 record AccountSelection(
         Optional<Accounts> accounts,
@@ -20,19 +19,18 @@ record AccountSelection(
         Optional<User> user,
         Optional<Line> line) {
 
-    /** Nothing was read yet. */
+    /** The state before the first read. */
     static AccountSelection nothing(Optional<String> asking) {
         return new AccountSelection(Optional.empty(), asking, false, Optional.empty(), Optional.empty());
     }
 
     /**
-     * What a role allows with some keys.
+     * A row of the roles table: one permission of a role.
      *
-     * @param permission absent when it allows nothing
+     * @param permission empty if the role has no permissions
      */
     record Line(Role role, Optional<Permission> permission) {}
 
-    /** What can be done. */
     enum Action {
         ENABLE,
         DISABLE,
@@ -46,12 +44,11 @@ record AccountSelection(
         FORBID,
         REMOVE_ROLE;
 
-        /** Whether something is lost by it. */
         boolean isRemoval() {
             return this == REMOVE_USER || this == FORBID || this == REMOVE_ROLE;
         }
 
-        /** The name of the user or role that it is done with. */
+        /** The name of the user or role that this action applies to. */
         String about(AccountSelection chosen) {
             boolean isOfUser = this == SET_PASSWORD || this == SET_ROLES || this == REMOVE_USER;
             return isOfUser
@@ -60,25 +57,25 @@ record AccountSelection(
         }
     }
 
-    /** What is in the way. */
+    /** A reason why an action is unavailable. */
     enum Obstacle {
-        /** It is not known yet who there is. */
+        /** Users and roles have not been read yet. */
         UNREAD,
-        /** The connection changes nothing. */
+        /** The connection is read-only. */
         READ_ONLY,
-        /** Only users with the role root may. */
+        /** The action requires the root role. */
         NOT_ROOT,
-        /** No user, role or permission is chosen that it could be done with. */
+        /** The action needs a selected user, role or permission. */
         NOTHING_CHOSEN,
-        /** The user root has to stay as it is while authentication is on. */
+        /** The root user cannot be changed while authentication is enabled. */
         ROOT_USER,
-        /** The role root allows everything, always. */
+        /** The root role always has all permissions. */
         ROOT_ROLE,
-        /** Who is signed in would lock itself out. */
+        /** The signed-in user would be locked out. */
         ONESELF
     }
 
-    /** Why this can't be done now; absent when it can. */
+    /** Returns why the action is unavailable, or empty if it is available. */
     Optional<Obstacle> obstacle(Action action) {
         if (action == Action.SIGN_IN) {
             return Optional.empty();

@@ -17,7 +17,9 @@ import io.e3fx.launcher.client.Role;
 import java.util.List;
 import java.util.Optional;
 
-/** The Access page, with users and roles, and what follows from changing them. Confined to the FX thread. */
+/**
+ * The Access page, which manages users and roles and reconnects when a change requires it. Confined to the FX thread.
+ */
 public final class AccountsTool implements Tool {
 
     private static final String ID = "access";
@@ -25,14 +27,12 @@ public final class AccountsTool implements Tool {
     /** Opens the page. */
     public static final AppCommand OPEN = new AppCommand("accessPage", Icon.USERS, "Shortcut+4", AppCommand.Place.RAIL);
 
-    /** What the menu has of it. */
     public static final List<AppCommand> COMMANDS = List.of(OPEN);
 
     private final Page page;
     private final AccountsViewModel model;
     private final Subscriptions subscriptions = new Subscriptions();
 
-    /** For the cluster of this page. */
     public AccountsTool(Page page, ClusterAccounts accounts) {
         this.page = page;
         this.model = new AccountsViewModel(accounts, page.context().background());
@@ -56,7 +56,7 @@ public final class AccountsTool implements Tool {
         subscriptions.close();
     }
 
-    /** Asks for a user name and password, without the page. */
+    /** Prompts for a user name and password without opening the Access page. */
     public static void signIn(Page page) {
         page.cluster().session().accounts().ifPresent(accounts -> new AccountsTool(page, accounts).ask(Action.SIGN_IN));
     }
@@ -79,7 +79,7 @@ public final class AccountsTool implements Tool {
         } else if (action == Action.SIGN_IN) {
             page.host().open(as(page, form.credentials(), chosen));
         } else if (action == Action.ENABLE || isOwnPassword) {
-            // What the page has asked as before is refused from now on.
+            // The cluster now rejects the page's previous credentials.
             String user = isOwnPassword ? name : Role.ROOT;
             page.host().showAgain(as(page, new Credentials(user, form.password()), chosen), OPEN);
         } else {
@@ -87,7 +87,7 @@ public final class AccountsTool implements Tool {
         }
     }
 
-    /** What it takes to see the cluster as this user. */
+    /** Returns the connection settings for accessing the cluster as the given user. */
     static ClusterAccess as(Page page, Credentials who, AccountSelection chosen) {
         return page.cluster().session().access().as(who, chosen.accounts().orElse(Accounts.UNKNOWN));
     }

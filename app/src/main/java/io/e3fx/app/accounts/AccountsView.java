@@ -32,7 +32,7 @@ import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.VBox;
 
-/** The users of a cluster with their roles, the roles with what they allow, and what can be done with them. */
+/** Tables of a cluster's users and roles, with the buttons that change them. */
 final class AccountsView extends BorderPane implements AutoCloseable {
 
     private static final double GRANTS_SHARE = 0.3;
@@ -53,9 +53,9 @@ final class AccountsView extends BorderPane implements AutoCloseable {
     private boolean isShowing;
 
     /**
-     * Shows the model, which reads users and roles while this is in a window.
+     * Creates the view. The model polls users and roles while the view is in a scene.
      *
-     * @param ask asks a person what is needed to do this
+     * @param ask opens the dialog for an action
      */
     AccountsView(AccountsViewModel model, Texts texts, ProblemTexts sentences, Consumer<Action> ask) {
         this.model = model;
@@ -228,7 +228,7 @@ final class AccountsView extends BorderPane implements AutoCloseable {
         ((Label) table.getPlaceholder()).setText(items.isPresent() ? texts.get("accounts.nobody") : "");
     }
 
-    /** Why something can't be done, where more is in the way than that nothing is chosen. */
+    /** Explains why actions are unavailable, unless the reason is just an empty selection. */
     private void showRemark(AccountSelection now) {
         List<String> said = new ArrayList<>();
         model.problemProperty().get().map(sentences).ifPresent(said::add);

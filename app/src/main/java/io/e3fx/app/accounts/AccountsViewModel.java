@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 
-/** The users and roles of a cluster, read again and again while somebody looks at them. Confined to the FX thread. */
+/** The users and roles of a cluster, polled while they are on screen. Confined to the FX thread. */
 public final class AccountsViewModel implements AutoCloseable {
 
     private static final Duration PAUSE = Duration.ofSeconds(10);
@@ -32,7 +32,6 @@ public final class AccountsViewModel implements AutoCloseable {
     private final ReadOnlyObjectWrapper<Optional<Problem>> problem = new ReadOnlyObjectWrapper<>(Optional.empty());
     private boolean isWatched;
 
-    /** Knows nobody yet. */
     public AccountsViewModel(ClusterAccounts cluster, Background background) {
         this.cluster = cluster;
         this.background = background;
@@ -40,17 +39,17 @@ public final class AccountsViewModel implements AutoCloseable {
         this.chosen = new ReadOnlyObjectWrapper<>(AccountSelection.nothing(cluster.user()));
     }
 
-    /** What there is, and what of it is chosen. */
+    /** The users and roles, and the current selection. */
     ReadOnlyObjectProperty<AccountSelection> chosenProperty() {
         return chosen.getReadOnlyProperty();
     }
 
-    /** Why users and roles could not be read the last time. */
+    /** The failure of the last read, if any. */
     ReadOnlyObjectProperty<Optional<Problem>> problemProperty() {
         return problem.getReadOnlyProperty();
     }
 
-    /** What the roles allow, one line for each permission. */
+    /** Returns one row per permission, and one for each role without permissions. */
     static List<Line> lines(Accounts accounts) {
         return accounts.roles().stream()
                 .flatMap(role -> role.permissions().isEmpty()
@@ -59,7 +58,7 @@ public final class AccountsViewModel implements AutoCloseable {
                 .toList();
     }
 
-    /** Reads them again and again, or no more. */
+    /** Starts or stops polling. */
     void watch(boolean isWanted) {
         isWatched = isWanted;
         if (isWanted) {
@@ -69,19 +68,16 @@ public final class AccountsViewModel implements AutoCloseable {
         }
     }
 
-    /** Says whether the connection changes nothing. */
     public void setReadOnly(boolean isReadOnly) {
         AccountSelection now = chosen.get();
         chosen.set(new AccountSelection(now.accounts(), now.asking(), isReadOnly, now.user(), now.line()));
     }
 
-    /** Looks at a user. */
     void choose(User user) {
         AccountSelection now = chosen.get();
         chosen.set(new AccountSelection(now.accounts(), now.asking(), now.isReadOnly(), Optional.of(user), now.line()));
     }
 
-    /** Looks at what a role allows. */
     void choose(Line line) {
         AccountSelection now = chosen.get();
         chosen.set(new AccountSelection(now.accounts(), now.asking(), now.isReadOnly(), now.user(), Optional.of(line)));
@@ -90,7 +86,7 @@ public final class AccountsViewModel implements AutoCloseable {
     /**
      * Changes users and roles.
      *
-     * @param done told what is in the way; nothing when all is done
+     * @param done receives the failure, or empty on success
      */
     void apply(List<AccountChange> changes, Consumer<? super Optional<Problem>> done) {
         var _ = background.runInterruptibly(() -> cluster.apply(changes), why -> {
@@ -102,10 +98,9 @@ public final class AccountsViewModel implements AutoCloseable {
     }
 
     /**
-     * Asks whether the cluster lets a user in.
+     * Checks whether the cluster accepts the credentials in {@code access}.
      *
-     * @param access of a connection as this user
-     * @param done told why not; nothing when it does
+     * @param done receives the failure, or empty on success
      */
     void signIn(ClusterAccess access, Consumer<? super Optional<Problem>> done) {
         var _ = background.runInterruptibly(() -> ClusterAccounts.refusal(access), done);
@@ -139,7 +134,7 @@ public final class AccountsViewModel implements AutoCloseable {
         }
     }
 
-    /** The line of the same role and keys, or another one of the role. */
+    /** Finds the row with the same role and keys, or else the role's first row. */
     private static Optional<Line> same(Line line, Accounts accounts) {
         List<Line> ofRole = lines(accounts).stream()
                 .filter(one -> one.role().name().equals(line.role().name()))

@@ -16,10 +16,9 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 import javafx.util.StringConverter;
 
-/** Asks which keys a role is for, and what it may do with them. */
+/** Input fields for a permission: its keys and its access type. */
 final class PermissionFields extends VBox {
 
-    /** How keys are named. */
     private enum Kind {
         KEY,
         PREFIX,
@@ -33,9 +32,9 @@ final class PermissionFields extends VBox {
     private final TextField end = new TextField();
 
     /**
-     * Asks.
+     * Creates the fields.
      *
-     * @param start what the keys may begin with
+     * @param start the initial key prefix
      */
     PermissionFields(Texts texts, boolean hasRanges, String start) {
         this.texts = texts;
@@ -64,12 +63,10 @@ final class PermissionFields extends VBox {
                         RequestDialog.field(texts.get("accounts.may"), access));
     }
 
-    /** Where the keys are typed. */
     Node firstField() {
         return first;
     }
 
-    /** What was typed. */
     Permission permission() {
         return new Permission(
                 switch (kind.getValue()) {

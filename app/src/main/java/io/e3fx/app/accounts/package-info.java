@@ -1,4 +1,4 @@
-/** The users and roles of a cluster: who may do what, and whether that counts. */
+/** Manages a cluster's users, roles and permissions, and enables or disables authentication. */
 @NullMarked
 package io.e3fx.app.accounts;
 

@@ -12,15 +12,13 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * One change of one key or directory. Immutable.
+ * A change to one key or directory. Immutable.
  *
- * @param at when it was answered, by this machine's clock
- * @param action what was done
- * @param key the whole path
- * @param before what was there; absent when nothing was
- * @param after what is there since; absent when nothing is
- * @param modRevision the index of the change; 0 when it is not known
- * @param refusal why it can not be undone; absent when it can
+ * @param at when the response arrived, by the local clock
+ * @param before the previous state; absent if the key did not exist
+ * @param after the new state; absent if the key was deleted
+ * @param modRevision the revision of the change; 0 if unknown
+ * @param refusal why the change cannot be undone; absent if it can
  */
 public record Change(
         Instant at,
@@ -31,7 +29,7 @@ public record Change(
         long modRevision,
         Optional<UndoRefusal> refusal) {
 
-    /** What a change is to a person. */
+    /** The kind of change, as shown to the user. */
     public enum Kind {
         KEY_CREATED,
         VALUE_CHANGED,
@@ -42,7 +40,6 @@ public record Change(
         UNANSWERED
     }
 
-    /** What it is to a person. */
     public Kind kind() {
         if (before.isEmpty() && after.isEmpty()) {
             if (refusal.equals(Optional.of(UndoRefusal.OUTCOME_UNKNOWN))) {
@@ -60,7 +57,7 @@ public record Change(
         return isDirectory || before.get().value().equals(after.get().value()) ? Kind.TIME_CHANGED : Kind.VALUE_CHANGED;
     }
 
-    /** What a member answered to a write. */
+    /** Creates a change from the response to a write. */
     static Change of(Event event, Instant at) {
         boolean isRemoval = event.action().isRemoval();
         boolean isOtherKind = !isRemoval
@@ -76,7 +73,7 @@ public record Change(
                 isOtherKind ? Optional.of(UndoRefusal.OTHER_KIND) : Optional.empty());
     }
 
-    /** One key or directory that was removed together with others. */
+    /** Creates the change for one of the nodes that a recursive delete removed. */
     static Change removed(KeyNode node, Event event, Instant at) {
         return new Change(
                 at,
@@ -88,18 +85,18 @@ public record Change(
                 Optional.empty());
     }
 
-    /** A write that was sent and not answered. */
+    /** Creates the change for a write whose outcome is unknown. */
     static Change unknown(Write write, Instant at) {
         return unknown(action(write), write.key(), at);
     }
 
-    /** The same for one that was sent as it is. */
+    /** Creates the change for a raw request whose outcome is unknown. */
     static Change unknown(Action action, Key key, Instant at) {
         return new Change(
                 at, action, key, Optional.empty(), Optional.empty(), 0, Optional.of(UndoRefusal.OUTCOME_UNKNOWN));
     }
 
-    /** The request that makes this change where things stand as they did; absent when that is not known. */
+    /** Returns the write that reproduces this change from the previous state; absent if neither state is known. */
     Optional<Write> request() {
         if (after.isEmpty()) {
             return before.map(
@@ -124,7 +121,7 @@ public record Change(
         return new Change(at, action, key, before, after, modRevision, Optional.of(why));
     }
 
-    /** How many characters it holds, as the measure of its place in memory. */
+    /** Estimates memory use as the size of the key and both values, in bytes. */
     long size() {
         return key.bytes().size() + size(before) + size(after);
     }

@@ -4,19 +4,18 @@ import io.e3fx.app.fx.Texts;
 import io.e3fx.app.session.ProblemTexts;
 import io.e3fx.icons.Icon;
 
-/** Says changes, tasks and what went wrong in the user's language. Immutable. */
+/** Localized descriptions of changes, tasks and failures. Immutable. */
 public final class ChangeTexts {
 
     private final Texts texts;
     private final ProblemTexts sentences;
 
-    /** Words of these texts. */
     public ChangeTexts(Texts texts, ProblemTexts sentences) {
         this.texts = texts;
         this.sentences = sentences;
     }
 
-    /** What an entry of the journal is about, without the path. */
+    /** Describes the action of a journal entry, without the path. */
     String action(JournalEntry entry) {
         TaskLabel.Activity activity = entry.label().activity();
         return activity == TaskLabel.Activity.WRITE || activity == TaskLabel.Activity.REQUEST
@@ -24,12 +23,11 @@ public final class ChangeTexts {
                 : texts.get("activity." + activity + ".done");
     }
 
-    /** What a change is. */
     String kind(Change.Kind kind) {
         return texts.get("change." + kind);
     }
 
-    /** How an entry stands. */
+    /** Describes the undo state of an entry; empty if all its changes are simply applied. */
     String state(JournalEntry entry) {
         boolean isUndone = entry.hasAny(JournalEntry.State.UNDONE);
         boolean isDone = entry.hasAny(JournalEntry.State.DONE) || entry.hasAny(JournalEntry.State.REFUSED);
@@ -39,17 +37,17 @@ public final class ChangeTexts {
         return entry.hasAny(JournalEntry.State.REFUSED) ? texts.get("changes.state.refused") : "";
     }
 
-    /** What a task does, while it does it. */
+    /** Returns the title of a running task. */
     public String task(TaskLabel label) {
         return texts.get("activity." + label.activity(), label.subject());
     }
 
-    /** What a task will do, for a confirmation. */
+    /** Describes the planned changes of a task for a confirmation dialog. */
     public String confirmation(TaskLabel label, KeyTally planned) {
         return texts.get("tasks.told", task(label), texts.get("report.done", planned.planned(texts)));
     }
 
-    /** What a task has done. */
+    /** Summarizes the result of a task. */
     public String report(TaskReport report) {
         int troubles = report.failedCount();
         return texts.join(
@@ -62,7 +60,7 @@ public final class ChangeTexts {
                 });
     }
 
-    /** Why something was left as it is. */
+    /** Explains why a key was left unchanged. */
     public String trouble(TaskFailure failure) {
         return switch (failure) {
             case TaskFailure.Changed(var _, var _, var now) ->
@@ -80,7 +78,7 @@ public final class ChangeTexts {
         };
     }
 
-    /** Why a plan excludes a key. */
+    /** Explains why a plan excludes a key. */
     public static String blocked(TaskFailure.Blocked blocked, Texts texts) {
         return texts.get("blocked." + blocked.reason(), blocked.cause().toString());
     }
@@ -106,7 +104,6 @@ public final class ChangeTexts {
         };
     }
 
-    /** A text of the bundle. */
     String get(String name, Object... arguments) {
         return texts.get(name, arguments);
     }

@@ -12,15 +12,15 @@ import java.util.Optional;
 import javafx.scene.control.Label;
 import javafx.stage.Window;
 
-/** What undoing would have written beside what someone else has written since; nothing was changed. */
+/** Shows an undo conflict: the value that undo would have written, next to the value that another client wrote. */
 final class ChangedDialog extends RequestDialog {
 
     private final Runnable open;
 
     /**
-     * Shows both.
+     * Creates the dialog.
      *
-     * @param open shows the key in the window
+     * @param open reveals the key in the main window
      */
     ChangedDialog(Window owner, TaskFailure.Changed changed, PageContext context, Runnable open) {
         super(

@@ -21,16 +21,13 @@ import javafx.beans.property.StringProperty;
 import javafx.scene.Node;
 import javafx.scene.control.TextInputControl;
 
-/** Undo and redo of one cluster's changes, and the panes of its changes and tasks. Confined to the FX thread. */
+/** Provides undo, redo, and the Changes and Tasks panes for one cluster. Confined to the FX thread. */
 public final class ChangesTool implements ChangesView.Actions, Tool {
 
-    /** Takes the newest change back. */
     public static final AppCommand UNDO = new AppCommand("undo", Icon.REVERT, "Shortcut+Z", AppCommand.Place.EDIT);
 
-    /** Does again what was taken back last. */
     public static final AppCommand REDO = new AppCommand("redo", Icon.RESTART, "Shortcut+Y", AppCommand.Place.EDIT);
 
-    /** What the menu has of it. */
     public static final List<AppCommand> COMMANDS = List.of(UNDO, REDO);
 
     private final Page page;
@@ -41,7 +38,6 @@ public final class ChangesTool implements ChangesView.Actions, Tool {
     private final TasksView tasksView;
     private final Subscriptions subscriptions = new Subscriptions();
 
-    /** For the cluster of this page. */
     public ChangesTool(Page page, ChangesViewModel changes, TasksViewModel tasks) {
         this.page = page;
         this.tasks = tasks;
@@ -96,7 +92,7 @@ public final class ChangesTool implements ChangesView.Actions, Tool {
         undo.takeNext(direction);
     }
 
-    /** A system's menu bar takes the keys before the text that they are meant for. */
+    /** A system menu bar intercepts the shortcut, so it must be forwarded to a focused text control. */
     private void takeNextOrTypedText(Direction direction, ToolPanes panes) {
         boolean isUndo = direction == Direction.UNDO;
         Node focused = page.host().window().getScene().getFocusOwner();

@@ -32,7 +32,7 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.StackPane;
 
-/** What was changed through this window, newest first, with what it was before; taken back from here. */
+/** Lists the changes made in this app, newest first, with their previous values and buttons for undo and redo. */
 public final class ChangesView extends BorderPane implements AutoCloseable {
 
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("HH:mm:ss");
@@ -40,12 +40,12 @@ public final class ChangesView extends BorderPane implements AutoCloseable {
     private static final KeyCombination REDO = KeyCombination.valueOf("Shortcut+Y");
     private static final KeyCombination REDO_TOO = KeyCombination.valueOf("Shortcut+Shift+Z");
 
-    /** What the pane asks of the window around it. */
+    /** Callbacks to the enclosing window. */
     public interface Actions extends EntryPane.Actions {
-        /** Takes this entry back, or does it again. */
+        /** Undoes or redoes the journal entry with the given number. */
         void take(long number, Direction direction);
 
-        /** Takes the newest change back, or does again what was taken back last. */
+        /** Undoes the latest change, or redoes the most recently undone one. */
         void takeNext(Direction direction);
     }
 
@@ -59,10 +59,9 @@ public final class ChangesView extends BorderPane implements AutoCloseable {
     private final Subscriptions subscriptions = new Subscriptions();
 
     /**
-     * Shows the journal.
+     * Creates the view.
      *
-     * @param actions what is asked of the window around it
-     * @param comparison shows what a change makes of a value; closed with this
+     * @param comparison shows the diff of a changed value; closed with this view
      */
     public ChangesView(ChangesViewModel model, ChangeTexts texts, Actions actions, ComparisonView comparison) {
         this.actions = actions;
@@ -133,7 +132,7 @@ public final class ChangesView extends BorderPane implements AutoCloseable {
         return Columns.text(texts.get(name), width, text);
     }
 
-    /** The newest entry stays chosen as others follow, unless a person has chosen another one. */
+    /** The selection follows the newest entry unless the user has selected an older one. */
     private void show(Journal journal) {
         Optional<Long> other = table.getSelectionModel().getSelectedIndex() > 0
                 ? chosen().map(JournalEntry::number)
@@ -181,7 +180,7 @@ public final class ChangesView extends BorderPane implements AutoCloseable {
         }
     }
 
-    /** The action with its glyph. */
+    /** Shows the action with its icon. */
     private static final class ActionCell extends TableCell<JournalEntry, String> {
         private final IconView glyph = new IconView(Icon.EDIT);
 

@@ -14,28 +14,28 @@ import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 
 /**
- * What was changed through this window, and taking it back. All features write keys through {@link #keys()}.
+ * Tracks the changes made in this app, and undoes and redoes them. All features write keys through {@link #keys()}.
  * Confined to the FX thread.
  */
 public final class ChangesViewModel {
 
-    /** What a person must know or decide. */
+    /** The confirmations and notifications of undo and redo. */
     public interface Talk {
-        /** Values would be written back in which bytes are lost: only if the person wants it, goes on. */
+        /** Warns that the values to restore have lost their non-UTF-8 bytes, and proceeds only if the user confirms. */
         void askAboutLostBytes(List<Key> keys, Runnable goOn);
 
-        /** Something will be taken back, or done again; goes on at once where nobody has to be asked. */
+        /** Confirms an undo or redo, or proceeds immediately if no confirmation is needed. */
         default void askBefore(Direction direction, JournalEntry entry, Runnable goOn) {
             goOn.run();
         }
 
-        /** It was taken this way. */
+        /** Reports the result of an undo or redo. */
         void tell(Direction direction, JournalEntry entry, TaskReport report);
 
-        /** Too many tasks are under way. */
+        /** Reports that too many tasks are running. */
         void tellBusy();
 
-        /** There is nothing to undo or redo. */
+        /** Reports that there is nothing to undo or redo. */
         void tellNothing(Direction direction);
     }
 
@@ -49,11 +49,10 @@ public final class ChangesViewModel {
     private boolean isUnderWay;
 
     /**
-     * An empty journal.
+     * Creates a model with an empty journal.
      *
-     * @param cluster the keys themselves
-     * @param tasks where undoing is done
-     * @param silent told, on the FX thread, the changes that watches do not tell
+     * @param tasks runs undo and redo
+     * @param silent receives, on the FX thread, the changes that watches do not report
      */
     public ChangesViewModel(
             KeyAccess cluster,
@@ -70,29 +69,30 @@ public final class ChangesViewModel {
                 cluster, keeper, limits, clock, event -> background.mailbox().post(() -> silent.accept(event)), own);
     }
 
-    /** The keys of the cluster; what is written through them is remembered. */
+    /** Returns access to the cluster's keys that records every write in the journal. */
     public JournaledKeys keys() {
         return keys;
     }
 
-    /** All that was changed. */
     public ReadOnlyObjectProperty<Journal> journalProperty() {
         return journal.getReadOnlyProperty();
     }
 
-    /** What was done when a change of the key was made through this window; absent if it was not. */
+    /**
+     * Returns the activity of this app that changed the key at the given revision; absent for another client's change.
+     */
     public Optional<TaskLabel.Activity> ownActivity(Key key, long modRevision) {
         return own.activity(key, modRevision);
     }
 
-    /** Takes the newest change back, or does again what was taken back last. */
+    /** Undoes the latest change, or redoes the most recently undone one. */
     public void takeNext(Direction direction, Talk talk) {
         Journal now = keeper.journal();
         Optional<JournalEntry> next = direction == Direction.UNDO ? now.nextUndo() : now.nextRedo();
         next.ifPresentOrElse(entry -> take(entry.number(), direction, talk), () -> talk.tellNothing(direction));
     }
 
-    /** Takes this entry back or does it again; nothing while another one is under way. */
+    /** Undoes or redoes an entry. Does nothing while another undo or redo is running. */
     public void take(long number, Direction direction, Talk talk) {
         Optional<JournalEntry> entry = keeper.journal().entry(number);
         if (!isUnderWay && entry.isPresent()) {

@@ -28,22 +28,22 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 
-/** The changes of one entry, and what the chosen one was before and is after it. */
+/** Lists the changes of a journal entry, and shows the values before and after the selected change. */
 public final class EntryPane extends VBox implements AutoCloseable {
 
-    /** What the pane asks of the window around it. */
+    /** Callbacks to the enclosing window. */
     public interface Actions {
-        /** Shows this key. */
+        /** Reveals the key in the main window. */
         void open(Key path);
 
         /** Puts a value on the clipboard. */
         void copyValue(Bytes value);
 
-        /** Puts a request on the clipboard, as a line for this program. */
+        /** Copies a request to the clipboard as a command line for the given program. */
         void copyAs(Write request, Program program);
     }
 
-    /** More of a value would make the pane slow, and is not read here. */
+    /** Longer values are truncated, because they would make the pane slow. */
     private static final int SHOWN_CHARACTERS = 20_000;
 
     private final ChangeTexts texts;
@@ -106,7 +106,7 @@ public final class EntryPane extends VBox implements AutoCloseable {
         showItem();
     }
 
-    /** Shows the chosen key in the window. */
+    /** Reveals the selected key in the main window. */
     void openKey() {
         item().ifPresent(item -> actions.open(item.change().key()));
     }
@@ -138,7 +138,7 @@ public final class EntryPane extends VBox implements AutoCloseable {
         comparison.close();
     }
 
-    /** A state of the key: what it held, and for how long. */
+    /** Shows the value and TTL of the key before or after the change. */
     private final class Side extends VBox {
         private final Label facts = Nodes.label("", "footer-text");
         private final TextArea value = new FormArea();
@@ -193,7 +193,6 @@ public final class EntryPane extends VBox implements AutoCloseable {
         }
     }
 
-    /** One change of several. */
     private final class ItemCell extends ListCell<JournalEntry.Item> {
         @Override
         protected void updateItem(JournalEntry.Item item, boolean isEmpty) {

@@ -1,18 +1,18 @@
 package io.e3fx.app.changes;
 
-/** Work on many keys that can be watched and ended. */
+/** A cancellable operation on many keys that reports its progress. */
 @FunctionalInterface
 public interface Job {
 
-    /** How the work is watched and ended. Thread-safe. */
+    /** Receives progress and signals cancellation. Thread-safe. */
     interface Monitor {
-        /** Whether a person wants it to end; asked before each step. What is under way is brought to its end. */
+        /** Whether the user has cancelled the job. Checked before each step; steps in flight still complete. */
         boolean isCancelled();
 
-        /** So many of so many steps are done; the total may grow. */
+        /** Reports the number of completed steps. The total may grow. */
         void progress(int doneCount, int totalCount);
     }
 
-    /** Does the work and waits for all of it. */
+    /** Runs the job and blocks until it has finished. */
     TaskReport run(Monitor monitor);
 }

@@ -11,19 +11,19 @@ import org.pcollections.PVector;
 import org.pcollections.TreePVector;
 
 /**
- * All changes of a session, oldest first, with what is undone and where undoing must compare. Undoing a change brings
- * an old value back under a new index; the journal remembers which, so that the change before it can be undone after
- * it. Immutable.
+ * The changes of a session, oldest first, with their undo state. Undo restores an old value at a new revision; the
+ * journal records that revision so that it can guard the undo of the preceding change. Immutable.
  */
 public final class Journal {
 
-    /** Which way a change is taken. */
     public enum Direction {
         UNDO,
         REDO
     }
 
-    /** A state of a key that the cluster had once: for a directory, whose index stays, its time. */
+    /**
+     * Identifies a past state of a key. A directory keeps its index when updated, so its expiration is used instead.
+     */
     private record Version(Bytes key, long modRevision, Optional<Instant> expiration) {
         static Version of(KeyNode node) {
             return node.isDirectory()
@@ -51,7 +51,6 @@ public final class Journal {
         this.characters = characters;
     }
 
-    /** Nothing was changed yet. */
     public static Journal empty(JournalLimits limits) {
         return new Journal(limits, TreePVector.empty(), TreePVector.empty(), HashTreePMap.empty(), 0);
     }
@@ -61,13 +60,13 @@ public final class Journal {
         return entries;
     }
 
-    /** The entry of this number, unless it is forgotten. */
+    /** Returns the entry with the given number, unless it has been evicted. */
     public Optional<JournalEntry> entry(long number) {
         int place = place(number);
         return place < 0 ? Optional.empty() : Optional.of(entries.get(place));
     }
 
-    /** What undoing takes next: the newest entry of which something is done and was not refused. */
+    /** Returns the newest entry with a change that is still applied and has not failed to undo. */
     public Optional<JournalEntry> nextUndo() {
         for (int i = entries.size() - 1; i >= 0; i--) {
             if (entries.get(i).hasAny(JournalEntry.State.DONE)) {
@@ -77,18 +76,18 @@ public final class Journal {
         return Optional.empty();
     }
 
-    /** What redoing takes next: what was undone last, as long as nothing else was changed since. */
+    /** Returns the most recently undone entry, unless a new change has been recorded since. */
     public Optional<JournalEntry> nextRedo() {
         return undone.isEmpty() ? Optional.empty() : entry(undone.getLast());
     }
 
-    /** What a state that the cluster once had is now, if undoing or redoing has brought it back. */
+    /** Returns the node that undo or redo wrote to restore a past state, or the given node if it was never restored. */
     public KeyNode current(KeyNode once) {
         KeyNode now = restored.get(Version.of(once));
         return now == null ? once : now;
     }
 
-    /** More changes of an entry, which begins with its first. Nothing is to be redone any more. */
+    /** Appends changes to an entry, creating the entry if necessary, and clears the redo stack. */
     Journal record(long number, TaskLabel label, List<JournalEntry.Item> done) {
         int place = place(number);
         PVector<JournalEntry> next;
@@ -105,7 +104,7 @@ public final class Journal {
         return new Journal(limits, next, TreePVector.empty(), restored, characters + size).trimmed();
     }
 
-    /** A change was taken this way; what was brought back, if anything is there now, is {@code now}. */
+    /** Records that a change was undone or redone. {@code now} is the resulting node, absent after a delete. */
     Journal taken(long number, int item, Direction direction, Optional<KeyNode> now) {
         int place = place(number);
         if (place < 0) {
@@ -126,7 +125,7 @@ public final class Journal {
                 characters);
     }
 
-    /** These items could not be undone or redone. */
+    /** Records that the given items could not be undone or redone. */
     Journal refused(long number, List<Integer> items, Direction direction) {
         int place = place(number);
         if (place < 0 || items.isEmpty()) {
@@ -164,7 +163,7 @@ public final class Journal {
         return node.isPresent() ? versions.minus(Version.of(node.get())) : versions;
     }
 
-    /** Numbers grow, so the place is found by halving. */
+    /** Uses binary search, since entries are sorted by number. Returns -1 if there is no such entry. */
     private int place(long number) {
         int low = 0;
         int high = entries.size() - 1;

@@ -7,17 +7,15 @@ import org.pcollections.PVector;
 import org.pcollections.TreePVector;
 
 /**
- * Changes that belong together and are undone together. Immutable.
+ * Related changes that are undone together. Immutable.
  *
- * @param number later entries have larger ones
- * @param label what was done
- * @param items at least one, in the order in which they were done
- * @param undoneCount how many of them are {@link State#UNDONE}
- * @param refusedCount how many are {@link State#REFUSED}
+ * @param number increases with each entry
+ * @param items the changes in the order in which they were applied; never empty
+ * @param undoneCount the number of items that are {@link State#UNDONE}
+ * @param refusedCount the number of items that are {@link State#REFUSED}
  */
 public record JournalEntry(long number, TaskLabel label, PVector<Item> items, int undoneCount, int refusedCount) {
 
-    /** The state of a change. */
     public enum State {
         DONE,
         UNDONE,
@@ -26,9 +24,9 @@ public record JournalEntry(long number, TaskLabel label, PVector<Item> items, in
     }
 
     /**
-     * One change and its state.
+     * A change and its undo state.
      *
-     * @param group the same positive number for changes of which none is undone without the others, or {@link #ALONE}
+     * @param group a positive number shared by changes that must be undone together, or {@link #ALONE}
      */
     public record Item(Change change, long group, State state) {
 
@@ -64,7 +62,7 @@ public record JournalEntry(long number, TaskLabel label, PVector<Item> items, in
         return (after == counted ? 1 : 0) - (before == counted ? 1 : 0);
     }
 
-    /** How many keys and directories it is about; a move has two changes for each. */
+    /** Returns the number of affected keys and directories. The two changes of a move count as one. */
     int stepCount() {
         return label.activity() == TaskLabel.Activity.MOVE
                 ? (int) Math.max(
@@ -77,7 +75,7 @@ public record JournalEntry(long number, TaskLabel label, PVector<Item> items, in
                 : items.size();
     }
 
-    /** When the last of it was done. */
+    /** Returns the time of the last change. */
     public Instant at() {
         return items.getLast().change().at();
     }
@@ -91,7 +89,7 @@ public record JournalEntry(long number, TaskLabel label, PVector<Item> items, in
         };
     }
 
-    /** The one change, when it is the only one. */
+    /** Returns the entry's change if it has exactly one. */
     public Optional<Change> single() {
         return items.size() == 1 ? Optional.of(items.getFirst().change()) : Optional.empty();
     }

@@ -3,7 +3,7 @@ package io.e3fx.app.changes;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.UnaryOperator;
 
-/** Holds the journal of one session and tells when it changes. Thread-safe. */
+/** Holds the journal of a session and notifies a listener of updates. Thread-safe. */
 public final class JournalKeeper {
 
     private final Runnable changed;
@@ -12,16 +12,15 @@ public final class JournalKeeper {
     private volatile Journal journal;
 
     /**
-     * An empty journal.
+     * Starts with an empty journal.
      *
-     * @param changed called after each change of it, on the thread that made it
+     * @param changed called after each update, on the updating thread
      */
     public JournalKeeper(JournalLimits limits, Runnable changed) {
         this.journal = Journal.empty(limits);
         this.changed = changed;
     }
 
-    /** As it is now. */
     public Journal journal() {
         return journal;
     }

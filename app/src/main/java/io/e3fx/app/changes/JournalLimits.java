@@ -3,13 +3,12 @@ package io.e3fx.app.changes;
 import io.e3fx.app.session.SubtreeReader;
 
 /**
- * How much of the past is kept. Immutable.
+ * Limits on the undo history. Immutable.
  *
- * @param maxEntries older ones are forgotten: nobody scrolls further back, and the list stays quick
- * @param maxCharacters of keys and values together; two bytes each at most. The newest entry is kept whatever its size,
- *     which the limits of plans bound
- * @param captured how much is read before a directory is removed, so that the removal can be undone; more would keep
- *     the person waiting and fill the memory
+ * @param maxEntries older entries are evicted, which keeps the list fast
+ * @param maxCharacters the total size of keys and values, at up to two bytes per character. The newest entry is always
+ *     kept; the plan limits bound its size
+ * @param captured how much of a deleted directory is read for undo; more would take too much time and memory
  */
 public record JournalLimits(int maxEntries, long maxCharacters, SubtreeReader.Bounds captured) {
 

@@ -114,12 +114,12 @@ public final class JournaledKeys implements KeyAccess {
         return new JournaledKeys(keys.persistent(isGivenUp), keeper, limits, clock, silent, own);
     }
 
-    /** The same keys; everything written through them is one journal entry. */
+    /** Returns a view of these keys that records all its writes as one journal entry. */
     public Together together(TaskLabel label) {
         return new Together(keeper.nextNumber(), label, true);
     }
 
-    /** The same keys for undo and redo, which change an entry instead of adding one. */
+    /** Returns a view of these keys for undo and redo, which update an entry instead of adding one. */
     KeyAccess unrecorded(TaskLabel.Activity activity) {
         return new Together(0, new TaskLabel(activity, ""), false);
     }
@@ -140,9 +140,9 @@ public final class JournaledKeys implements KeyAccess {
     }
 
     /**
-     * Sends a request as it is, and records what it has changed. A recursive v2 delete cannot be undone.
+     * Sends a raw request and records its changes. A recursive v2 delete cannot be undone.
      *
-     * @param send sends it and waits for the response
+     * @param send sends the request and waits for the response
      */
     public RunResult run(RawRequest request, Function<? super RawRequest, RunResult> send) {
         RunResult result = send.apply(request);
@@ -253,7 +253,7 @@ public final class JournaledKeys implements KeyAccess {
         };
     }
 
-    /** Writes that are one entry of the journal. Thread-safe. */
+    /** Records all its writes as one journal entry. Thread-safe. */
     public final class Together implements KeyAccess {
 
         private final long number;
@@ -271,7 +271,7 @@ public final class JournaledKeys implements KeyAccess {
             return JournaledKeys.this.persistent(isGivenUp).new Together(number, label, isRecorded);
         }
 
-        /** The number of the entry, once something is written. */
+        /** Returns the number of the journal entry, which exists only after the first write. */
         public long number() {
             return number;
         }

@@ -10,12 +10,14 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** What an operation does, in keys. Every confirmation and result of a task takes its words from here. Immutable. */
+/**
+ * Counts the keys that an operation affects, by effect. Provides the wording for all task confirmations and results.
+ * Immutable.
+ */
 public record KeyTally(Map<Effect, Integer> counts) {
-    /** No change. */
     public static final KeyTally NONE = new KeyTally(Map.of());
 
-    /** What is counted, in the order in which it is named. */
+    /** The effects on a key, in display order. */
     public enum Effect {
         MOVE,
         /** A moved key replaces another one. */
@@ -25,7 +27,7 @@ public record KeyTally(Map<Effect, Integer> counts) {
         DELETE,
         /** A directory is deleted with an unknown number of keys. */
         DELETE_TREE,
-        /** A v2 directory itself is written. It is named only if nothing else happens. */
+        /** A v2 directory itself is written. Displayed only if there is no other effect. */
         DIRECTORY
     }
 
@@ -33,7 +35,6 @@ public record KeyTally(Map<Effect, Integer> counts) {
         counts = Map.copyOf(counts);
     }
 
-    /** One effect on so many keys. */
     public static KeyTally of(Effect effect, int count) {
         return count == 0 ? NONE : new KeyTally(Map.of(effect, count));
     }
@@ -70,7 +71,6 @@ public record KeyTally(Map<Effect, Integer> counts) {
         return isMove ? of(Effect.MOVE, 1).and(of(Effect.REPLACE, count(Effect.UPDATE))) : this;
     }
 
-    /** The sum of both. */
     public KeyTally and(KeyTally other) {
         Map<Effect, Integer> sum = new EnumMap<>(Effect.class);
         sum.putAll(counts);
@@ -84,18 +84,18 @@ public record KeyTally(Map<Effect, Integer> counts) {
         return counts.getOrDefault(effect, 0);
     }
 
-    /** Whether any existing key is overwritten or loses its name. */
+    /** Whether any existing key is overwritten, moved or deleted. */
     public boolean isDestructive() {
         return Stream.of(Effect.MOVE, Effect.UPDATE, Effect.DELETE, Effect.DELETE_TREE)
                 .anyMatch(counts::containsKey);
     }
 
-    /** What will happen: "Create 1 key, delete 2 keys". */
+    /** Describes the planned effects: "Create 1 key, delete 2 keys". */
     public String planned(Texts texts) {
         return text("", texts);
     }
 
-    /** What has happened: "Created 1 key, deleted 2 keys". */
+    /** Describes the applied effects: "Created 1 key, deleted 2 keys". */
     public String done(Texts texts) {
         return text(".done", texts);
     }

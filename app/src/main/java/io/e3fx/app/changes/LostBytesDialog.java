@@ -9,7 +9,7 @@ import java.util.List;
 import javafx.scene.control.Label;
 import javafx.stage.Window;
 
-/** Warns that a value is not what its bytes were, before it is written. */
+/** Asks for confirmation before writing values that have lost their non-UTF-8 bytes. */
 final class LostBytesDialog extends RequestDialog {
 
     private static final int MOST_SHOWN = 5;

@@ -36,7 +36,6 @@ public final class MutationTask {
     private int totalCount;
     private volatile boolean isStopped;
 
-    /** A task without steps. */
     public MutationTask(KeyAccess keys, Job.Monitor monitor, int maxInFlight) {
         this.keys = keys;
         this.monitor = monitor;
@@ -57,7 +56,7 @@ public final class MutationTask {
         apply(groups, Map.of(), notDone);
     }
 
-    /** The same with the number of keys in each deleted directory, so that the report counts them. */
+    /** Adds and applies the groups, counting each deleted directory as the given number of keys in the report. */
     public void apply(List<Group> groups, Map<Key, Integer> treeKeyCounts, Consumer<GroupWrite> notDone) {
         apply(groups, treeKeyCounts, notDone, _ -> {});
     }
@@ -116,22 +115,22 @@ public final class MutationTask {
         count(1, 0);
     }
 
-    /** Removes a step that others replace. */
+    /** Removes a step from the total because other steps replace it. */
     public void drop() {
         count(0, -1);
     }
 
-    /** Begins no further step. */
+    /** Prevents further steps from starting. */
     public synchronized void stop() {
         isStopped = true;
     }
 
-    /** Whether it was stopped or cancelled. */
+    /** Whether the task was stopped or cancelled. */
     public boolean isOver() {
         return isStopped || monitor.isCancelled();
     }
 
-    /** What was done so far. */
+    /** Returns a report of the steps so far. */
     public synchronized TaskReport report() {
         TaskReport.End end = isStopped
                 ? TaskReport.End.STOPPED

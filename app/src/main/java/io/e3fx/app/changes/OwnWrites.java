@@ -7,12 +7,12 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The newest changes that were made through this window, by their index, so that nobody else is blamed for them: undoing
- * and doing again are among them, which are no entries of the journal. Thread-safe.
+ * Tracks the latest writes of this app by revision, so that they are not attributed to other clients. Includes undo and
+ * redo, which have no journal entries. Thread-safe.
  */
 final class OwnWrites {
 
-    /** As many as one copy or removal may write; a draft is told of a change long before so many more have followed. */
+    /** The most keys that one copy or delete may write. A draft is notified of a change long before it is evicted. */
     static final int MOST = 10_000;
 
     private record Written(Key key, TaskLabel.Activity activity) {}
@@ -28,12 +28,12 @@ final class OwnWrites {
         this.most = most;
     }
 
-    /** Takes in what a member has answered to a write. */
+    /** Records the response to a write. */
     void note(Event event, TaskLabel.Activity activity) {
         note(event.node().modRevision(), new Written(event.node().key(), activity));
     }
 
-    /** Takes in that all that was changed at this revision of the v3 API was changed here. */
+    /** Records that this app made all changes at the given v3 revision. */
     void noteAll(long revision, TaskLabel.Activity activity) {
         note(revision, new Written(Key.ROOT, activity));
     }
@@ -45,7 +45,7 @@ final class OwnWrites {
         }
     }
 
-    /** What was done when this change of the key, or of a directory above it, was made here; absent if it was not. */
+    /** Returns the activity of this app that changed the key or an ancestor directory at the given revision, if any. */
     synchronized Optional<TaskLabel.Activity> activity(Key key, long modRevision) {
         return Optional.ofNullable(newest.get(modRevision))
                 .filter(written -> key.isAtOrBelow(written.key()))

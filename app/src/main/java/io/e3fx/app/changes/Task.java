@@ -3,31 +3,24 @@ package io.e3fx.app.changes;
 import java.time.Instant;
 
 /**
- * Work on many keys, under way or done. Immutable.
+ * A running or finished operation on many keys. Immutable.
  *
- * @param number later tasks have larger ones
- * @param label what is done
- * @param startedAt when it began
- * @param state how far it is
+ * @param number increases with each task
  */
 public record Task(long number, TaskLabel label, Instant startedAt, State state) {
 
-    /** How far a task is. */
     public sealed interface State {
         /**
-         * It works.
+         * The task is in progress.
          *
-         * @param doneCount steps that are done
-         * @param totalCount all steps; 0 while that is not known
-         * @param isEnding whether it was told to end
+         * @param totalCount the total number of steps; 0 while unknown
+         * @param isEnding whether cancellation was requested
          */
         record Running(int doneCount, int totalCount, boolean isEnding) implements State {}
 
-        /** It has ended. */
         record Finished(TaskReport report, Instant at) implements State {}
     }
 
-    /** Whether it works. */
     public boolean isRunning() {
         return state instanceof State.Running;
     }

@@ -5,27 +5,26 @@ import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
 import java.util.Optional;
 
-/** Why one key of a task was left as it is. Immutable. */
+/** The reason why a task left a key unchanged. Immutable. */
 public sealed interface TaskFailure {
 
-    /** Which key. */
     Key key();
 
     /**
-     * Someone has changed it since it was read, so it was not touched.
+     * The key was modified after it was read.
      *
-     * @param wanted what would have been written; absent for a removal
-     * @param now what is there; absent when nothing is, or it could not be read
+     * @param wanted the intended state; absent for a delete
+     * @param now the current state; absent if the key does not exist or could not be read
      */
     record Changed(Key key, Optional<KeyNode> wanted, Optional<KeyNode> now) implements TaskFailure {}
 
-    /** There is something of that name already. */
+    /** A key or directory with that name already exists. */
     record Exists(Key key) implements TaskFailure {}
 
     /**
-     * The plan excludes it.
+     * The plan excludes the key.
      *
-     * @param cause the key itself, or the one above it that is in the way
+     * @param cause the key itself, or the ancestor that blocks it
      */
     record Blocked(Key key, Reason reason, Key cause) implements TaskFailure {
         /** Why a key is excluded. */
@@ -34,19 +33,19 @@ public sealed interface TaskFailure {
             KEY,
             /** v2: a directory exists, or is needed, where the key would be. */
             DIRECTORY,
-            /** v2 would store it under another name. */
+            /** v2 would store the key under another name. */
             NAME,
             /** v2 cannot return a value that is not valid UTF-8. */
             BINARY,
             /** Another key of the plan has the same destination. */
             DUPLICATE,
-            /** The user may not read it at the destination. */
+            /** The user may not read the destination key. */
             UNREADABLE,
-            /** It is at the destination, and the source cannot show whether it has the key too. */
+            /** The key exists at the destination, but it is unknown whether it exists at the source. */
             UNKNOWN_AT_SOURCE
         }
 
-        /** A key that is itself the cause. */
+        /** Creates a failure caused by the key itself. */
         public Blocked(Key key, Reason reason) {
             this(key, reason, key);
         }
@@ -55,28 +54,30 @@ public sealed interface TaskFailure {
     /** The directory is not empty although nothing is listed in it: hidden keys remain. */
     record HiddenRemain(Key key) implements TaskFailure {}
 
-    /** Its time to live ran out before it was its turn. */
+    /** The key expired before it was processed. */
     record RanOut(Key key) implements TaskFailure {}
 
-    /** It has a lease whose TTL could not be read. */
+    /** The key has a lease whose TTL could not be read. */
     record UnknownTtl(Key key) implements TaskFailure {}
 
-    /** It has no TTL to extend. */
+    /** The key has no TTL to extend. */
     record Permanent(Key key) implements TaskFailure {}
 
-    /** Writing it would destroy bytes that were not shown. */
+    /** Rewriting the value would destroy non-UTF-8 bytes that the API did not return. */
     record LostBytes(Key key) implements TaskFailure {}
 
-    /** It can not be undone. */
+    /** The change cannot be undone. */
     record Impossible(Key key, UndoRefusal refusal) implements TaskFailure {}
 
-    /** The cluster refused or could not be asked. */
+    /** The cluster rejected the request or was unreachable. */
     record Failed(Key key, Problem problem) implements TaskFailure {}
 
-    /** It was sent and not answered. */
+    /** The write was sent, but no response arrived. */
     record Unknown(Key key) implements TaskFailure {}
 
-    /** Whether the keys after it would fail too: the cluster does not answer, or is another one. */
+    /**
+     * Whether the remaining keys would fail too, for example because the cluster is unreachable or its ID has changed.
+     */
     default boolean endsAll() {
         return switch (this) {
             case Failed(var _, Problem problem) -> !(problem instanceof Problem.Refused);

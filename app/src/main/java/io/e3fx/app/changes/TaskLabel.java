@@ -1,18 +1,16 @@
 package io.e3fx.app.changes;
 
 /**
- * What a task or an entry of the journal is about. Immutable.
+ * Describes a task or journal entry. Immutable.
  *
- * @param activity what is done
- * @param subject to what: a path
+ * @param subject the affected path
  */
 public record TaskLabel(Activity activity, String subject) {
 
-    /** What can be done to keys. */
     public enum Activity {
         /** A single request. */
         WRITE,
-        /** A request that was written by hand. */
+        /** A raw request that the user typed. */
         REQUEST,
         MOVE,
         COPY,
@@ -21,7 +19,7 @@ public record TaskLabel(Activity activity, String subject) {
         DELETE,
         FILES,
         TTL,
-        /** What was there before. */
+        /** Earlier values are restored. */
         RESTORE,
         UNDO,
         REDO

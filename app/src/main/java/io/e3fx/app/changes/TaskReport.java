@@ -3,25 +3,23 @@ package io.e3fx.app.changes;
 import java.util.List;
 
 /**
- * What a task has done. Immutable.
+ * The result of a task. Immutable.
  *
- * @param doneCount how many of its steps were done
- * @param totalCount how many there were to do
- * @param applied what the steps that were done have changed
- * @param failures what was not done although it was its turn
- * @param failedCount how many keys that is; a directory that was to be deleted counts with its keys
- * @param end how it ended
+ * @param doneCount the number of completed steps
+ * @param totalCount the number of planned steps
+ * @param applied the effects of the completed steps
+ * @param failures the steps that were processed but not applied
+ * @param failedCount the number of keys in the failures, including the keys of a directory that was not deleted
  */
 public record TaskReport(
         int doneCount, int totalCount, KeyTally applied, List<TaskFailure> failures, int failedCount, End end) {
 
-    /** How a task can end. */
     public enum End {
-        /** All had its turn. */
+        /** Every step was processed, although some may have failed. */
         COMPLETE,
-        /** A person has ended it. */
+        /** The user cancelled the task. */
         CANCELLED,
-        /** It ended itself: the rest would have failed too, or was not to be done after this. */
+        /** The task stopped after a failure, because the remaining steps would fail too or must not follow it. */
         STOPPED
     }
 
@@ -34,7 +32,6 @@ public record TaskReport(
         this(doneCount, totalCount, applied, failures, failures.size(), end);
     }
 
-    /** Whether all was done. */
     public boolean isAllDone() {
         return end == End.COMPLETE && failures.isEmpty();
     }

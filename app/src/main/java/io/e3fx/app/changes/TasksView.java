@@ -24,7 +24,7 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 
-/** Work on many keys: how far it is, and what was left undone and why. */
+/** Lists tasks with their progress and failures. */
 public final class TasksView extends BorderPane implements AutoCloseable {
 
     private final TasksViewModel model;
@@ -38,7 +38,6 @@ public final class TasksView extends BorderPane implements AutoCloseable {
     private long newest;
     private long chosen;
 
-    /** Shows the tasks of a cluster. */
     public TasksView(TasksViewModel model, ChangeTexts texts) {
         this.model = model;
         this.texts = texts;
@@ -70,7 +69,7 @@ public final class TasksView extends BorderPane implements AutoCloseable {
         setTop(bar);
         setCenter(new StackPane(split, empty));
         subscriptions.add(tasks.getSelectionModel().selectedItemProperty().subscribe(_ -> showReport()));
-        // Told after the list's own selection, which moves with its task.
+        // Notified after the list's selection model, which keeps the selection on the same task.
         ListChangeListener<Task> listener = _ -> changed();
         model.tasks().addListener(listener);
         subscriptions.add(() -> model.tasks().removeListener(listener));
@@ -82,7 +81,7 @@ public final class TasksView extends BorderPane implements AutoCloseable {
         subscriptions.close();
     }
 
-    /** The newest task stays chosen as others follow, unless a person has chosen another one. */
+    /** The selection follows the newest task unless the user has selected an older one. */
     private void changed() {
         Nodes.show(empty, model.tasks().isEmpty());
         clear.setDisable(model.tasks().stream().allMatch(Task::isRunning));
@@ -116,7 +115,7 @@ public final class TasksView extends BorderPane implements AutoCloseable {
         Nodes.show(failures, !failures.getItems().isEmpty());
     }
 
-    /** What a task does, how far it is, and a way to end it. */
+    /** Shows the title and progress of a task, with a cancel button. */
     private final class TaskCell extends ListCell<Task> {
         private final StackPane picture = new StackPane();
         private final Label title = Nodes.label("", "task-title");
@@ -172,7 +171,7 @@ public final class TasksView extends BorderPane implements AutoCloseable {
         }
     }
 
-    /** A key that was left, and why. */
+    /** Shows a failed key and the reason. */
     private final class TroubleCell extends ListCell<TaskFailure> {
         TroubleCell() {
             setWrapText(true);

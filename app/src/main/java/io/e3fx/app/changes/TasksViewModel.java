@@ -15,10 +15,10 @@ import javafx.collections.ObservableList;
 /** The tasks of one cluster, newest first. Confined to the FX thread. */
 public final class TasksViewModel implements AutoCloseable {
 
-    /** More at once would only slow each other down, and nobody could follow them. */
+    /** More concurrent tasks would slow each other down and be hard to follow. */
     static final int MAX_RUNNING = 8;
 
-    /** Reports of older ones are let go: each may hold thousands of lines. */
+    /** Older tasks are discarded, because each report may hold thousands of lines. */
     static final int MAX_FINISHED = 50;
 
     private final Background background;
@@ -29,7 +29,6 @@ public final class TasksViewModel implements AutoCloseable {
     private final Map<Long, Watcher> watchers = new HashMap<>();
     private long lastNumber;
 
-    /** No tasks yet. */
     public TasksViewModel(Background background, InstantSource clock) {
         this.background = background;
         this.clock = clock;
@@ -40,16 +39,15 @@ public final class TasksViewModel implements AutoCloseable {
         return readOnlyTasks;
     }
 
-    /** How many are under way. */
     public ReadOnlyIntegerProperty runningCountProperty() {
         return runningCount.getReadOnlyProperty();
     }
 
     /**
-     * Begins a task.
+     * Starts a task.
      *
-     * @param whenDone told its report, on the FX thread
-     * @return false when too many are under way; then nothing is done
+     * @param whenDone receives the report on the FX thread
+     * @return false if the task was not started because too many are running
      */
     public boolean start(TaskLabel label, Job job, Consumer<? super TaskReport> whenDone) {
         if (watchers.size() >= MAX_RUNNING) {
@@ -70,7 +68,7 @@ public final class TasksViewModel implements AutoCloseable {
         return true;
     }
 
-    /** Lets a task end after what it has under way. */
+    /** Cancels a task. Steps in flight still complete. */
     public void cancel(long number) {
         Watcher watcher = watchers.get(number);
         if (watcher != null) {
@@ -79,7 +77,6 @@ public final class TasksViewModel implements AutoCloseable {
         }
     }
 
-    /** Takes the tasks that have ended off the list. */
     public void clearFinished() {
         tasks.removeIf(task -> !task.isRunning());
     }
@@ -107,7 +104,7 @@ public final class TasksViewModel implements AutoCloseable {
         }
     }
 
-    /** Carries progress to the FX thread, at most once for each pulse. */
+    /** Forwards progress to the FX thread, at most once per pulse. */
     private final class Watcher implements Job.Monitor {
         private final long number;
         private final AtomicBoolean cancelled = new AtomicBoolean();

@@ -6,26 +6,25 @@ import io.e3fx.app.page.Page;
 import io.e3fx.launcher.client.Key;
 import java.util.List;
 
-/** Takes changes of one cluster back, or makes them again, and asks and tells what there is to it. Confined to the FX thread. */
+/** Runs undo and redo for one cluster, with their confirmations and notifications. Confined to the FX thread. */
 public final class UndoCommands implements ChangesViewModel.Talk {
 
     private final Page page;
     private final ChangesViewModel changes;
     private final ChangeTexts texts;
 
-    /** For the cluster of this page. */
     public UndoCommands(Page page, ChangesViewModel changes) {
         this.page = page;
         this.changes = changes;
         texts = new ChangeTexts(page.context().texts(), page.context().sentences());
     }
 
-    /** Takes the entry of the journal with this number back, or does it again. */
+    /** Undoes or redoes the journal entry with the given number. */
     public void take(long number, Direction direction) {
         changes.take(number, direction, this);
     }
 
-    /** Takes the newest change back, or does again what was taken back last. */
+    /** Undoes the latest change, or redoes the most recently undone one. */
     void takeNext(Direction direction) {
         changes.takeNext(direction, this);
     }

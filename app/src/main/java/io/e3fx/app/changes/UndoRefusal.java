@@ -1,17 +1,17 @@
 package io.e3fx.app.changes;
 
-/** Why a change can not be undone or redone. */
+/** The reason why a change cannot be undone or redone. */
 public enum UndoRefusal {
-    /** What was below the directory was too much to be read before it was removed. */
+    /** The contents of the deleted directory were too large to capture. */
     TOO_LARGE,
-    /** What was below the directory could not be read before it was removed. */
+    /** The contents of the deleted directory could not be read. */
     UNREAD,
-    /** A key became a directory: there is no single request back. */
+    /** A key became a directory, which no single request can reverse. */
     OTHER_KIND,
-    /** Its time to live would be over by now. */
+    /** The key would have expired by now. */
     EXPIRED,
     /** The key holds a moved value that could not be written to the other path. */
     ONLY_COPY,
-    /** The request was sent and not answered. */
+    /** The request was sent, but no response arrived. */
     OUTCOME_UNKNOWN
 }

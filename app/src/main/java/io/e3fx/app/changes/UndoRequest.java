@@ -9,26 +9,26 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 
-/** The request that takes a change back or does it again, without ever overwriting someone else's. Immutable. */
+/** A request that undoes or redoes a change without overwriting another client's changes. Immutable. */
 sealed interface UndoRequest {
 
-    /** A request that the cluster refuses if the key is not what the journal wrote last. */
+    /** A guarded write, which the cluster rejects if the key has changed since the journal's last write. */
     record Send(Write write) implements UndoRequest {}
 
     /**
-     * A request that v2 does not let compare: to be sent only when the directory is read with this time to live.
+     * A directory update, which v2 cannot guard. Send it only after a read shows the expected expiration.
      *
-     * @param expected the directory as the journal left it
+     * @param expected the directory after the journal's last write
      */
     record SendIfSame(Write write, KeyNode expected) implements UndoRequest {}
 
-    /** Members tell whole seconds, each rounded in its way. */
+    /** The tolerance for comparing expirations: members report whole seconds and round differently. */
     Duration ROUNDING = Duration.ofSeconds(2);
 
-    /** There is no such request. */
+    /** The change cannot be undone or redone. */
     record Impossible(UndoRefusal refusal) implements UndoRequest {}
 
-    /** What takes the change this way, as the journal stands. */
+    /** Returns the request that undoes or redoes a change, given the current journal. */
     static UndoRequest of(Change change, Journal.Direction direction, Journal journal, Instant now) {
         if (change.refusal().isPresent()) {
             return new Impossible(change.refusal().get());
@@ -50,7 +50,7 @@ sealed interface UndoRequest {
         return from.isEmpty() ? create(to.get(), ttl.get()) : replace(journal.current(from.get()), to.get(), ttl.get());
     }
 
-    /** Whether a key has a time that the change has left as it was. */
+    /** Whether the key has a lease or TTL that the change preserved. */
     private static boolean isOnlyValueOther(KeyNode from, KeyNode to) {
         if (from.lease() != 0 || to.lease() != 0) {
             return from.lease() == to.lease();
@@ -64,7 +64,9 @@ sealed interface UndoRequest {
                         <= 0;
     }
 
-    /** In the v3 API the key stays on its lease, which may have been renewed: what was left of it says nothing. */
+    /**
+     * A v3 key keeps its lease, which may have been renewed, so the recorded TTL does not show whether it has expired.
+     */
     private static UndoRequest keepTime(KeyNode from, KeyNode to, Duration since) {
         long left = to.ttl().orElse(Duration.ZERO).minus(since).toSeconds();
         return new Send(new Write.Swap(
@@ -99,7 +101,7 @@ sealed interface UndoRequest {
                         : new Write.Swap(to.key(), to.value().orElse(Bytes.EMPTY), ttl, same));
     }
 
-    /** Its lease, or what would remain of its TTL; absent when that would have run out. */
+    /** Returns the node's lease or remaining TTL; absent if the TTL would have run out. */
     private static Optional<Ttl> timeLeft(KeyNode node, Duration since) {
         if (node.lease() != 0 || !node.expires()) {
             return Optional.of(node.sameTtl());

@@ -24,8 +24,8 @@ import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
- * Undoes or redoes a journal entry as a mutation with the groups of the original one. A group with a key that someone has
- * changed since is left as it is. Used once.
+ * Undoes or redoes a journal entry, grouping the writes as the original mutation did. Skips any group with a key that
+ * has been modified since. Single use.
  */
 final class UndoRun implements Job {
 
@@ -42,7 +42,7 @@ final class UndoRun implements Job {
         this.direction = direction;
     }
 
-    /** The keys whose value would be written with characters that stand for bytes which are lost. */
+    /** Returns the keys whose restored value would contain replacement characters instead of the original bytes. */
     static List<Key> damaged(JournalEntry entry, Direction direction) {
         return entry.items().stream()
                 .filter(item -> isToBeTaken(item, direction))
@@ -56,7 +56,7 @@ final class UndoRun implements Job {
                 .toList();
     }
 
-    /** What it does if nobody has changed the keys. */
+    /** Returns the effects of the undo or redo, assuming no conflicts. */
     static KeyTally tally(JournalEntry entry, Direction direction) {
         return groups(entry, direction).stream()
                 .map(group -> group.stream()
@@ -83,7 +83,7 @@ final class UndoRun implements Job {
         TaskLabel.Activity activity = direction == Direction.UNDO ? TaskLabel.Activity.UNDO : TaskLabel.Activity.REDO;
         MutationTask task = new MutationTask(keys.unrecorded(activity), monitor, 1);
         Collection<List<Integer>> groups = groups(entry, direction);
-        // The guard of a key that occurs again is known only after the earlier write.
+        // If a key is written twice, the guard of the second write depends on the result of the first.
         List<List<Integer>> round = new ArrayList<>();
         Set<Bytes> written = new HashSet<>();
         for (List<Integer> group : groups) {
@@ -140,7 +140,7 @@ final class UndoRun implements Job {
                 applied -> keys.keeper().update(journal -> taken(journal, items, applied)));
     }
 
-    /** The writes of a group; absent, and reported, if one of them is impossible. */
+    /** Returns the writes of a group. If any of them is impossible, reports the failure and returns empty. */
     private Optional<List<Write>> writes(List<Integer> group, MutationTask task) {
         List<Write> writes = new ArrayList<>();
         for (int item : group) {

@@ -6,7 +6,7 @@ import io.e3fx.launcher.client.Key;
 import java.util.Optional;
 import javafx.beans.value.ObservableValue;
 
-/** Tells the editor what was changed through this window. */
+/** Lets the editor recognize changes made in this app. */
 public record WindowChanges(ChangesViewModel changes, Texts texts) implements OwnChanges {
 
     @Override

@@ -1,4 +1,4 @@
-/** What this window has changed: the journal, undo and redo, and the tasks that change many keys. */
+/** The journal of changes made in this app, undo and redo, and tasks that change many keys. */
 @NullMarked
 package io.e3fx.app.changes;
 

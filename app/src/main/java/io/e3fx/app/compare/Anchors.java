@@ -6,7 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Lines by which two long values are laid beside each other: those that each of them has once ("patience diff"). */
+/** Finds the lines on which two long values are aligned: those that occur exactly once in each ("patience diff"). */
 final class Anchors {
 
     private static final int NONE = -1;
@@ -14,7 +14,7 @@ final class Anchors {
 
     private Anchors() {}
 
-    /** The longest row of lines that are there once on each side, in the same order: pairs of places, growing. */
+    /** Returns the longest common subsequence of the lines that are unique on both sides, as ascending index pairs. */
     static List<int[]> between(List<String> before, List<String> after) {
         Map<String, Integer> there = places(before);
         Map<String, Integer> here = places(after);
@@ -37,7 +37,7 @@ final class Anchors {
         return places;
     }
 
-    /** The longest part in which the second places grow too. */
+    /** Returns the longest subsequence in which the second indexes also ascend. */
     private static List<int[]> growing(List<int[]> pairs) {
         int[] ends = new int[pairs.size()];
         int[] previous = new int[pairs.size()];

@@ -23,7 +23,7 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 
-/** What makes one value another, line by line, with ways to the next and the previous change. */
+/** A line diff of two values, with buttons for the next and the previous change. */
 public final class ComparisonView extends BorderPane implements AutoCloseable {
 
     private final ComparisonViewModel model;
@@ -38,7 +38,7 @@ public final class ComparisonView extends BorderPane implements AutoCloseable {
     private final EmptyState empty = new EmptyState();
     private final Subscriptions subscriptions = new Subscriptions();
 
-    /** The lines as one text, in which can be searched. */
+    /** The diff as one searchable text. */
     private final TextBuffer lines = new TextBuffer();
 
     private List<Integer> changes = List.of();
@@ -47,9 +47,9 @@ public final class ComparisonView extends BorderPane implements AutoCloseable {
     private Bytes after = Bytes.EMPTY;
 
     /**
-     * A comparison of nothing.
+     * Creates an empty view.
      *
-     * @param more what else stands in the bar, at its end
+     * @param more extra controls for the end of the toolbar
      */
     public ComparisonView(Background background, Texts texts, Node... more) {
         this.model = new ComparisonViewModel(background);
@@ -80,7 +80,7 @@ public final class ComparisonView extends BorderPane implements AutoCloseable {
     /**
      * Shows the diff of two values, decoded for reading. Secrets are masked again when the values change.
      *
-     * @param what says which two they are
+     * @param what the title, which names the two values
      */
     public void show(String what, Bytes oldValue, Bytes newValue) {
         title.setText(what);
@@ -93,17 +93,16 @@ public final class ComparisonView extends BorderPane implements AutoCloseable {
         model.compare(before, after, boxes.selected());
     }
 
-    /** The lines that are shown, as one text: what is chosen in it is brought into sight, and chosen. */
+    /** The displayed lines as one text. Selecting a range in it selects the corresponding row and scrolls to it. */
     public TextBuffer lines() {
         return lines;
     }
 
-    /** Puts the bar that asks what is looked for above the lines. */
+    /** Places the find bar above the diff. */
     public void setFinding(Node finding) {
         setTop(new VBox(bar, finding));
     }
 
-    /** Puts the focus on the lines. */
     public void focus() {
         list.requestFocus();
     }
@@ -145,7 +144,7 @@ public final class ComparisonView extends BorderPane implements AutoCloseable {
         Nodes.show(empty, !isShown);
     }
 
-    /** To the next change behind the chosen line, or before it; round the end. */
+    /** Moves to the change after or before the selected line, wrapping around. */
     private void go(int direction) {
         if (changes.isEmpty()) {
             return;
@@ -161,7 +160,7 @@ public final class ComparisonView extends BorderPane implements AutoCloseable {
         }
     }
 
-    /** Shows what was found. */
+    /** Reveals the row of the current search match. */
     private void follow(TextBuffer.State found) {
         if (found.from() < found.to() && !isFollowing) {
             isFollowing = true;
@@ -174,7 +173,7 @@ public final class ComparisonView extends BorderPane implements AutoCloseable {
         }
     }
 
-    /** The search goes on from the line that is chosen. */
+    /** Makes the search continue from the selected row. */
     private void take(int row) {
         if (isFollowing || row < 0) {
             return;

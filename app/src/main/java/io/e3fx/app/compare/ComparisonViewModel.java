@@ -9,15 +9,12 @@ import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.util.Subscription;
 
-/** What makes one value another, found in the background; only the last question is answered. Confined to the FX thread. */
+/** Computes a diff in the background. Only the result of the latest request is published. Confined to the FX thread. */
 public final class ComparisonViewModel {
 
-    /** Where it stands. Immutable. */
     public sealed interface State {
-        /** It is being found. */
         record Working() implements State {}
 
-        /** It is found. */
         record Ready(Difference difference) implements State {}
     }
 
@@ -39,22 +36,20 @@ public final class ComparisonViewModel {
     private Optional<Question> asked = Optional.empty();
     private Subscription underWay = Subscription.EMPTY;
 
-    /** Nothing is asked yet. */
     public ComparisonViewModel(Background background) {
         this.background = background;
     }
 
-    /** Where it stands. */
     public ReadOnlyObjectProperty<State> stateProperty() {
         return state.getReadOnlyProperty();
     }
 
-    /** Compares these; what was asked before is given up. */
+    /** Compares two texts, cancelling any earlier comparison. */
     public void compare(String before, String after) {
         compare(new OfTexts(new DiffTexts(before, after)));
     }
 
-    /** Decodes and compares two values; what was asked before is given up. */
+    /** Decodes and compares two values, cancelling any earlier comparison. */
     void compare(Bytes before, Bytes after, Disclosure disclosure) {
         compare(new OfValues(before, after, disclosure));
     }
@@ -74,7 +69,7 @@ public final class ComparisonViewModel {
                 found -> state.set(new State.Ready(found)));
     }
 
-    /** Gives up what is under way, and forgets the values. */
+    /** Cancels the running comparison and releases the values. */
     public void clear() {
         underWay.unsubscribe();
         asked = Optional.empty();

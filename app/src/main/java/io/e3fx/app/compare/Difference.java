@@ -4,13 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
 
-/**
- * What a draft changes, as lines with signs and a few unchanged ones around them. Immutable.
- *
- * @param rows the lines, in order
- * @param addedCount how many lines are new
- * @param removedCount how many lines are gone
- */
+/** A line diff: the added and removed lines, with a few lines of context. Immutable. */
 public record Difference(List<Row> rows, int addedCount, int removedCount) {
 
     /** Unchanged lines that are shown on each side of a change. */
@@ -22,10 +16,10 @@ public record Difference(List<Row> rows, int addedCount, int removedCount) {
         /**
          * A line of one value or of both.
          *
-         * @param oldLine its number in the value before, from 1
-         * @param newLine its number in the draft, from 1
-         * @param text without its end
-         * @param marks what of a changed line is other than in its counterpart
+         * @param oldLine the 1-based line number in the old value
+         * @param newLine the 1-based line number in the new value
+         * @param text the line without its terminator
+         * @param marks the parts of a changed line that differ from its counterpart
          */
         record Line(Sign sign, OptionalInt oldLine, OptionalInt newLine, String text, List<Marks.Span> marks)
                 implements Row {
@@ -34,17 +28,16 @@ public record Difference(List<Row> rows, int addedCount, int removedCount) {
             }
         }
 
-        /** Unchanged lines that are left out. */
+        /** Unchanged lines that are omitted. */
         record Gap(int lineCount) implements Row {}
 
         /** Lines at the end that are not shown. */
         record Rest(int lineCount) implements Row {}
 
-        /** The line before has no end, in this value only. */
+        /** Indicates that the preceding line has no line terminator on this side only. */
         record NoEnd(Sign sign) implements Row {}
     }
 
-    /** What is so of a line. */
     enum Sign {
         SAME,
         ADDED,
@@ -55,7 +48,7 @@ public record Difference(List<Row> rows, int addedCount, int removedCount) {
         rows = List.copyOf(rows);
     }
 
-    /** The same with so many rows at most, and a remark on the others. */
+    /** Truncates the diff to {@code count} rows, followed by a row that counts the rest. */
     Difference first(int count) {
         if (rows.size() <= count) {
             return this;
@@ -65,7 +58,7 @@ public record Difference(List<Row> rows, int addedCount, int removedCount) {
         return new Difference(kept, addedCount, removedCount);
     }
 
-    /** Where a change begins: the first of each stretch of added and removed lines. */
+    /** Returns the index of the first row of each run of added and removed lines. */
     List<Integer> changes() {
         List<Integer> places = new ArrayList<>();
         boolean wasChanged = false;
@@ -79,14 +72,13 @@ public record Difference(List<Row> rows, int addedCount, int removedCount) {
         return places;
     }
 
-    /** Whether both are the same. */
+    /** Whether the two values are equal. */
     public boolean isNone() {
         return addedCount == 0 && removedCount == 0;
     }
 
-    /** What makes the one value the other. */
     public static Difference between(String before, String after) {
-        // Most values have no line break at the end: two of them are alike in that.
+        // Most values have no trailing line break. If both lack one, that is not a difference.
         boolean isAlike = !before.endsWith("\n") && !after.endsWith("\n");
         List<String> old = ValueLines.of(isAlike ? ended(before) : before);
         List<String> now = ValueLines.of(isAlike ? ended(after) : after);

@@ -15,13 +15,15 @@ import javafx.scene.control.ListView;
 import javafx.scene.layout.HBox;
 import org.jspecify.annotations.Nullable;
 
-/** A difference line by line: numbers, a sign, the text with the words that differ marked. Only lines in sight are built. */
+/**
+ * Lists the rows of a diff with line numbers, a sign and the changed words highlighted. Only visible rows get nodes.
+ */
 final class DifferenceList extends ListView<Difference.Row> {
 
-    /** Nobody reads on so far; more lines are counted, not shown. */
+    /** Further rows are counted but not shown: nobody reads that far. */
     static final int MOST_ROWS = 5_000;
 
-    /** More of a line is not shown: to lay it out takes long. */
+    /** Longer lines are truncated because their layout is slow. */
     static final int MOST_CHARACTERS = 2_000;
 
     private static final PseudoClass ADDED = PseudoClass.getPseudoClass("added");
@@ -30,7 +32,7 @@ final class DifferenceList extends ListView<Difference.Row> {
     private final Texts texts;
     private final Numbers numbers;
 
-    /** Whether lines have numbers: those of a part alone would mislead. */
+    /** Whether to show line numbers, which would mislead for an excerpt of a value. */
     enum Numbers {
         SHOWN,
         HIDDEN
@@ -44,7 +46,7 @@ final class DifferenceList extends ListView<Difference.Row> {
         setCellFactory(_ -> new RowCell());
     }
 
-    /** Shows what was found; nothing while it is being found. */
+    /** Shows the diff, or an empty list while it is being computed. */
     void show(ComparisonViewModel.State state) {
         switch (state) {
             case ComparisonViewModel.State.Working _ -> getItems().clear();
@@ -56,14 +58,14 @@ final class DifferenceList extends ListView<Difference.Row> {
         getItems().setAll(difference.first(MOST_ROWS).rows());
     }
 
-    /** What is shown, as one text with one line for each row. */
+    /** Returns the displayed text, one line per row. */
     String text() {
         return getItems().stream()
                 .map(row -> row instanceof Row.Line line ? RowCell.cut(line.text()) : "")
                 .collect(Collectors.joining("\n"));
     }
 
-    /** Chooses this line and brings it into sight, with a few above it. */
+    /** Selects the row and scrolls to it, leaving a few rows visible above it. */
     void reveal(int place) {
         int shown = Math.min(place, getItems().size() - 1);
         getSelectionModel().clearAndSelect(shown);
@@ -71,7 +73,6 @@ final class DifferenceList extends ListView<Difference.Row> {
         scrollTo(Math.max(0, shown - 3));
     }
 
-    /** One line. */
     private final class RowCell extends ListCell<Row> {
         private final Label before = number();
         private final Label after = number();

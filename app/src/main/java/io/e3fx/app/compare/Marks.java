@@ -8,22 +8,22 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Which words of a changed line are others than in its counterpart. Immutable.
+ * The words that differ between a changed line and its counterpart. Immutable.
  *
- * @param before in the line as it was
- * @param after in the line as it is
+ * @param before the ranges in the old line
+ * @param after the ranges in the new line
  */
 record Marks(List<Span> before, List<Span> after) {
 
-    /** A longer line is compared as a whole: its words take long to compare, and to show. */
+    /** Longer lines get no word diff, which would be slow to compute and to display. */
     static final int MOST_CHARACTERS = 2_000;
 
-    /** In a longer stretch of changed lines nobody looks for single words. */
+    /** Further line pairs of a hunk get no word diff: it is of no use in a change that large. */
     static final int MOST_PAIRS = 1_000;
 
     private static final Marks NONE = new Marks(List.of(), List.of());
 
-    /** A stretch of characters, half-open. */
+    /** A half-open range of characters. */
     record Span(int from, int to) {}
 
     Marks {
@@ -31,7 +31,7 @@ record Marks(List<Span> before, List<Span> after) {
         after = List.copyOf(after);
     }
 
-    /** Those of the lines that stand across from each other, as many as both sides have. */
+    /** Compares the lines pairwise, up to the end of the shorter list. */
     static List<Marks> of(List<String> before, List<String> after) {
         int pairs = Math.min(Math.min(before.size(), after.size()), MOST_PAIRS);
         List<Marks> marks = new ArrayList<>(pairs);
@@ -41,7 +41,7 @@ record Marks(List<Span> before, List<Span> after) {
         return marks;
     }
 
-    /** Lines that have less than a third in common are other lines, with nothing to be marked. */
+    /** Lines that have less than a third in common count as unrelated and get no marks. */
     static Marks between(String before, String after) {
         if (before.length() > MOST_CHARACTERS || after.length() > MOST_CHARACTERS) {
             return NONE;
@@ -60,7 +60,7 @@ record Marks(List<Span> before, List<Span> after) {
         return same * 3 < Math.max(before.length(), after.length()) ? NONE : new Marks(gone, come);
     }
 
-    /** Runs of letters and digits, and every other character by itself. */
+    /** Splits the line into runs of letters and digits. Any other character is a token of its own. */
     private static List<String> words(String line) {
         List<String> words = new ArrayList<>();
         int from = 0;

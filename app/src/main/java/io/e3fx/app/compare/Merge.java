@@ -5,30 +5,30 @@ import java.util.Collections;
 import java.util.List;
 
 /**
- * Two changes of one value put together, line by line: what only one side has changed is taken from it, what both have
- * changed the same way is taken once, and what they have changed differently is a conflict. Immutable.
+ * A line-based three-way merge. A change made on one side, or identically on both, is applied once; different changes
+ * to the same lines are a conflict. Immutable.
  *
- * @param parts what the value consists of, in order
+ * @param parts the parts of the merged value, in order
  */
 public record Merge(List<Part> parts) {
 
-    /** A stretch of lines. */
+    /** A run of lines. */
     sealed interface Part {
 
-        /** Nobody, only one side, or both alike: nothing to choose. */
+        /** Lines without a conflict: unchanged, changed on one side, or changed identically on both. */
         record Settled(Origin origin, String text) implements Part {}
 
         /**
-         * Both sides have changed it.
+         * Lines that the two sides changed differently.
          *
-         * @param base what it was
-         * @param mine what it is in the draft
-         * @param theirs what it is on the server
+         * @param base the original lines
+         * @param mine the lines in the draft
+         * @param theirs the lines on the server
          */
         record Conflict(String base, String mine, String theirs) implements Part {}
     }
 
-    /** Who has made a stretch what it is. */
+    /** The side that a part comes from. */
     enum Origin {
         BASE,
         MINE,
@@ -36,7 +36,7 @@ public record Merge(List<Part> parts) {
         BOTH
     }
 
-    /** What is taken where both have changed. */
+    /** The side to use for a conflict. */
     enum Choice {
         MINE,
         THEIRS,
@@ -48,12 +48,10 @@ public record Merge(List<Part> parts) {
         parts = List.copyOf(parts);
     }
 
-    /** Puts both changes of the base together. */
     static Merge of(String base, String mine, String theirs) {
         return new Merger(ValueLines.of(base), ValueLines.of(mine), ValueLines.of(theirs)).merge();
     }
 
-    /** What has to be chosen, in order. */
     List<Part.Conflict> conflicts() {
         return parts.stream()
                 .filter(Part.Conflict.class::isInstance)
@@ -83,7 +81,7 @@ public record Merge(List<Part> parts) {
         return result.toString();
     }
 
-    /** A last line without an end must not swallow the line that now follows it. */
+    /** Appends the text, first terminating the previous line if necessary. */
     private static void append(StringBuilder result, String text) {
         boolean isOpen = !result.isEmpty() && result.charAt(result.length() - 1) != '\n';
         if (isOpen && !text.isEmpty()) {
@@ -92,7 +90,7 @@ public record Merge(List<Part> parts) {
         result.append(text);
     }
 
-    /** The merged value with the same choice everywhere. */
+    /** The merged value with the same choice for every conflict. */
     String result(Choice everywhere) {
         return result(Collections.nCopies(conflicts().size(), everywhere));
     }
@@ -131,7 +129,7 @@ public record Merge(List<Part> parts) {
             return next < hunks.size() ? hunks.get(next).from() : Integer.MAX_VALUE;
         }
 
-        /** All changes that touch each other from here on, and where they end in the base. */
+        /** Merges the overlapping and adjacent hunks that begin at {@code start}, and returns their end in the base. */
         private int takeRegion(int start) {
             int myFirst = myNext;
             int theirFirst = theirNext;
@@ -165,12 +163,12 @@ public record Merge(List<Part> parts) {
             return end;
         }
 
-        /** Changes of neighbouring lines touch too, as in other tools: who changed the one may mean the other. */
+        /** Changes to adjacent lines count as overlapping, as in other merge tools, because they are often related. */
         private static boolean touches(int start, int end, ValueLines.Hunk hunk) {
             return hunk.from() <= end && hunk.to() >= start;
         }
 
-        /** What a side has made of a stretch of the base. */
+        /** Returns one side's version of a range of the base. */
         private static List<String> side(
                 List<String> lines, List<ValueLines.Hunk> hunks, int first, int next, int start, int end) {
             int before = first > 0

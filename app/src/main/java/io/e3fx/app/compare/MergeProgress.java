@@ -7,17 +7,17 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * How far a merge has come, to go on with it later. Immutable.
+ * The saved state of a merge, from which it can be resumed. Immutable.
  *
- * @param text the whole value as it was put together
+ * @param text the whole value as merged so far
  * @param places one for each conflict, in order
  */
 public record MergeProgress(String text, List<Place> places) {
 
     /**
-     * Where a conflict is, and how it is settled.
+     * The range of a conflict and its resolution.
      *
-     * @param answer absent while it is not
+     * @param answer absent while the conflict is unresolved
      */
     public record Place(int from, int to, Optional<Answer> answer) {}
 
@@ -41,9 +41,9 @@ public record MergeProgress(String text, List<Place> places) {
     }
 
     /**
-     * What {@link #conflicts()} gave.
+     * Parses the output of {@link #conflicts()}.
      *
-     * @throws IllegalArgumentException if it is not that
+     * @throws IllegalArgumentException if it is malformed
      */
     public static MergeProgress parse(String text, String conflicts) {
         List<Place> places = conflicts.isEmpty()
@@ -65,7 +65,7 @@ public record MergeProgress(String text, List<Place> places) {
                 parts.length == 2 ? Optional.empty() : Optional.of(Answer.valueOf(parts[2])));
     }
 
-    /** The places as one line: from, to and the answer of each. */
+    /** Serializes the start, end and resolution of each conflict as one line. */
     public String conflicts() {
         return places.stream()
                 .map(place -> place.from()

@@ -6,8 +6,8 @@ import java.util.Optional;
 import java.util.OptionalInt;
 
 /**
- * What a merge gives, as it is put together: the text, and where in it each conflict is. It can be typed into; a choice
- * replaces what is at its conflict's place alone. Immutable.
+ * The working text of a merge and the range of each conflict in it. The user can edit the text freely; choosing a side
+ * replaces only that conflict's range. Immutable.
  *
  * @param text the whole value
  * @param places one for each conflict, in order
@@ -15,32 +15,29 @@ import java.util.OptionalInt;
 public record MergeText(String text, List<Place> places) {
 
     /**
-     * Where a conflict is.
+     * The character range of a conflict in the text.
      *
-     * @param conflict what is to be chosen between
-     * @param from where its lines begin
-     * @param to where they end
-     * @param answer how it is settled; absent while it is not
+     * @param answer absent while the conflict is unresolved
      */
     public record Place(Merge.Part.Conflict conflict, int from, int to, Optional<Answer> answer) {
         private Place moved(int by) {
             return new Place(conflict, from + by, to + by, answer);
         }
 
-        /** A change over several conflicts belongs to the first of them. */
+        /** An edit that spans several conflicts is assigned to the first of them. */
         private Place notBefore(int behind) {
             int start = Math.max(from, behind);
             return new Place(conflict, start, Math.max(to, start), answer);
         }
     }
 
-    /** How a conflict is settled. */
+    /** How a conflict was resolved. */
     public enum Answer {
         MINE,
         THEIRS,
         /** Mine, then theirs. */
         BOTH,
-        /** As it was typed. */
+        /** Edited manually. */
         BY_HAND
     }
 
@@ -48,7 +45,7 @@ public record MergeText(String text, List<Place> places) {
         places = List.copyOf(places);
     }
 
-    /** Nothing is settled: where both have changed, the text is what it was before. */
+    /** Returns the initial text, in which every conflict is unresolved and contains the base's lines. */
     public static MergeText of(Merge merge) {
         StringBuilder text = new StringBuilder();
         List<Place> places = new ArrayList<>();
@@ -69,19 +66,19 @@ public record MergeText(String text, List<Place> places) {
         return new MergeText(text.toString(), places);
     }
 
-    /** A last line without an end must not swallow the line that follows it. */
+    /** Terminates the last line if more text follows it. */
     private static void endLine(StringBuilder text, String next) {
         if (!next.isEmpty() && !text.isEmpty() && text.charAt(text.length() - 1) != '\n') {
             text.append('\n');
         }
     }
 
-    /** How many conflicts are not settled. */
+    /** The number of unresolved conflicts. */
     public int openCount() {
         return (int) places.stream().filter(place -> place.answer().isEmpty()).count();
     }
 
-    /** The first conflict after this one that is not settled, round the end. */
+    /** Returns the next unresolved conflict after the given one, wrapping around. */
     public OptionalInt nextOpen(int after) {
         for (int step = 1; step <= places.size(); step++) {
             int place = Math.floorMod(after + step, places.size());
@@ -92,7 +89,7 @@ public record MergeText(String text, List<Place> places) {
         return OptionalInt.empty();
     }
 
-    /** Settles a conflict; by hand means: as its lines are now. */
+    /** Resolves a conflict. {@code BY_HAND} accepts its current lines. */
     public MergeText choose(int number, Answer answer) {
         Place place = places.get(number);
         String lines = switch (answer) {
@@ -114,7 +111,7 @@ public record MergeText(String text, List<Place> places) {
         return new MergeText(before + fitted + after, next);
     }
 
-    /** The same choice for all that are not settled. */
+    /** Resolves all remaining conflicts the same way. */
     public MergeText chooseOpen(Answer answer) {
         MergeText next = this;
         for (int number = 0; number < places.size(); number++) {
@@ -131,7 +128,7 @@ public record MergeText(String text, List<Place> places) {
         return both.append(conflict.theirs()).toString();
     }
 
-    /** Lines stay lines, whatever stands before and behind them. */
+    /** Adds line breaks as needed to separate {@code lines} from the surrounding text. */
     private static String fitted(String before, String lines, String after) {
         StringBuilder fitted = new StringBuilder();
         if (!lines.isEmpty() && !before.isEmpty() && !before.endsWith("\n")) {
@@ -144,7 +141,9 @@ public record MergeText(String text, List<Place> places) {
         return fitted.toString();
     }
 
-    /** Goes on where it was left; what is of another merge is taken as typed, so that nothing of it is lost. */
+    /**
+     * Restores saved progress. Progress from a different merge is treated as typed text, so that none of it is lost.
+     */
     MergeText resumed(MergeProgress left) {
         if (left.places().size() != places.size()) {
             return typed(left.text());
@@ -157,7 +156,7 @@ public record MergeText(String text, List<Place> places) {
         return new MergeText(left.text(), next);
     }
 
-    /** The text is now this: conflicts that the change touches are settled by hand, others move along. */
+    /** Applies a manual edit. Conflicts that the edit touches count as resolved by hand; later ones are shifted. */
     public MergeText typed(String now) {
         if (now.equals(text)) {
             return this;

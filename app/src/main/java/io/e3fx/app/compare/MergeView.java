@@ -34,12 +34,12 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 
 /**
- * Two changes of one value: above, what mine and theirs make of the place where both have changed, and the choice
- * between them; below, the whole value as it will be, which can be typed into.
+ * The merge editor. The top half shows both sides of the current conflict and the buttons that resolve it; the bottom
+ * half shows the editable result.
  */
 public final class MergeView extends BorderPane implements AutoCloseable {
 
-    /** A changed line of mine and theirs, and what to choose from. */
+    /** Enough for one changed line on each side, plus the buttons. */
     private static final double LEAST_HEIGHT = 140;
 
     private final Texts texts;
@@ -72,10 +72,10 @@ public final class MergeView extends BorderPane implements AutoCloseable {
     private boolean isFresh;
 
     /**
-     * A merge of nothing.
+     * Creates an empty view.
      *
-     * @param use takes what came of it
-     * @param cancel gives it up
+     * @param use receives the merged text
+     * @param cancel abandons the merge
      */
     public MergeView(Background background, Texts texts, Consumer<String> use, Runnable cancel) {
         this.texts = texts;
@@ -116,7 +116,6 @@ public final class MergeView extends BorderPane implements AutoCloseable {
         addEventHandler(KeyEvent.KEY_PRESSED, this::pressed);
     }
 
-    /** Shows another merge. */
     public void show(MergeViewModel merge) {
         if (model.filter(merge::equals).isPresent()) {
             return;
@@ -129,23 +128,21 @@ public final class MergeView extends BorderPane implements AutoCloseable {
         shown.add(merge.stateProperty().subscribe(state -> show(state)));
     }
 
-    /** Forgets the merge that was shown. */
     public void clear() {
         shown.close();
         model = Optional.empty();
     }
 
-    /** What comes of the merge. */
     public TextBuffer result() {
         return result;
     }
 
-    /** Puts the bar that asks what is looked for above what comes of the merge. */
+    /** Places the find bar above the result. */
     public void setFinding(Node bar) {
         resultSide.getChildren().add(1, bar);
     }
 
-    /** Marks what is found in the result; while nothing is, it is marked where the conflicts are. */
+    /** Highlights the search matches in the result, or the conflicts if there are no matches. */
     public void find(Spans places, int current) {
         isFinding = places.count() > 0;
         if (isFinding) {
@@ -155,12 +152,11 @@ public final class MergeView extends BorderPane implements AutoCloseable {
         }
     }
 
-    /** Puts the cursor into what comes of the merge. */
     public void focusResult() {
         resultView.requestFocus();
     }
 
-    /** Puts the focus on the first thing to do. */
+    /** Focuses the first resolution button. */
     public void focus() {
         answers.getOrDefault(Answer.MINE, new ToggleButton()).requestFocus();
     }
@@ -259,7 +255,7 @@ public final class MergeView extends BorderPane implements AutoCloseable {
         }
     }
 
-    /** Shows in the result where the conflicts are. */
+    /** Highlights the conflicts in the result. */
     private void mark(List<MergeText.Place> places, int current) {
         Spans.Builder marks = new Spans.Builder(places.size());
         int currentMark = -1;

@@ -8,22 +8,21 @@ import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.util.Subscription;
 
-/** Two changes of one value that are put together, conflict by conflict. Confined to the FX thread. */
+/** A three-way merge that the user resolves conflict by conflict. Confined to the FX thread. */
 public final class MergeViewModel implements AutoCloseable {
 
-    /** Where it stands. Immutable. */
     public sealed interface State {
         /** The changes are being compared. */
         record Working() implements State {}
 
         /**
-         * There is something to look at.
+         * The merge has been computed.
          *
-         * @param text what comes of it
-         * @param current the number of the conflict that is looked at; -1 when there is none
+         * @param text the result so far
+         * @param current the index of the displayed conflict, or -1 if there is none
          */
         record Ready(MergeText text, int current) implements State {
-            /** Whether nothing is left to be chosen. */
+            /** Whether all conflicts are resolved. */
             public boolean isSettled() {
                 return text.openCount() == 0;
             }
@@ -34,15 +33,15 @@ public final class MergeViewModel implements AutoCloseable {
     private final Subscription underWay;
     private Optional<MergeText> begun = Optional.empty();
 
-    /** Begins to put both changes of the base together. */
+    /** Starts the merge in the background. */
     public MergeViewModel(String base, String mine, String theirs, Background background) {
         this(base, mine, theirs, Optional.empty(), background);
     }
 
     /**
-     * Puts both changes of the base together.
+     * Starts the merge in the background.
      *
-     * @param left goes on from there
+     * @param left saved progress to resume from
      */
     public MergeViewModel(
             String base, String mine, String theirs, Optional<MergeProgress> left, Background background) {
@@ -57,7 +56,7 @@ public final class MergeViewModel implements AutoCloseable {
         state.set(new State.Ready(merged, merged.nextOpen(-1).orElse(first)));
     }
 
-    /** How far it has come; absent while nothing was done by hand. */
+    /** The progress to save; absent until the user changes something. */
     public Optional<MergeProgress> progress() {
         return state.get() instanceof State.Ready ready
                         && !begun.filter(ready.text()::equals).isPresent()
@@ -65,12 +64,11 @@ public final class MergeViewModel implements AutoCloseable {
                 : Optional.empty();
     }
 
-    /** Where it stands. */
     public ReadOnlyObjectProperty<State> stateProperty() {
         return state.getReadOnlyProperty();
     }
 
-    /** Settles the conflict that is looked at, and goes on to the next open one. */
+    /** Resolves the current conflict and moves to the next unresolved one. */
     public void choose(Answer answer) {
         if (state.get() instanceof State.Ready ready && ready.current() >= 0) {
             MergeText next = ready.text().choose(ready.current(), answer);
@@ -78,17 +76,17 @@ public final class MergeViewModel implements AutoCloseable {
         }
     }
 
-    /** Settles all that are open alike. */
+    /** Resolves all remaining conflicts the same way. */
     public void chooseOpen(Answer answer) {
         change(text -> text.chooseOpen(answer));
     }
 
-    /** The value is now this. */
+    /** Replaces the result with manually edited text. */
     public void type(String text) {
         change(now -> now.typed(text));
     }
 
-    /** Looks at the conflict so many further on, round the end. */
+    /** Moves by {@code distance} conflicts, wrapping around. */
     public void go(int distance) {
         if (state.get() instanceof State.Ready ready && ready.current() >= 0) {
             int count = ready.text().places().size();
@@ -96,7 +94,7 @@ public final class MergeViewModel implements AutoCloseable {
         }
     }
 
-    /** Gives up what is under way. */
+    /** Cancels the background computation. */
     @Override
     public void close() {
         underWay.unsubscribe();

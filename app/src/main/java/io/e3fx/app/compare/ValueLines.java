@@ -6,16 +6,16 @@ import com.github.difflib.patch.AbstractDelta;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Values as lines that keep their ends, so that joining them gives the same value; and what differs between two. */
+/** Splits values into lines and diffs them. Lines keep their terminators, so joining them restores the value. */
 final class ValueLines {
 
     /**
-     * A stretch of more lines, of both sides together, is compared by lines that are there once on each side; where there
-     * are none it is told as wholly different, because finding out more takes the square of its length.
+     * A range with more lines (both sides together) is first split at lines that are unique on each side. If there are
+     * none, the whole range is reported as changed, because an exact diff takes quadratic time.
      */
     static final int MOST_LINES = 4_000;
 
-    /** Stretches between such lines are looked at in the same way, so often at most. */
+    /** The maximum recursion depth when splitting ranges at unique lines. */
     private static final int MOST_ROUNDS = 20;
 
     private ValueLines() {}
@@ -37,7 +37,7 @@ final class ValueLines {
         return String.join("", lines);
     }
 
-    /** The line without what ends it. */
+    /** The line without its terminator. */
     static String text(String line) {
         int end = line.length();
         while (end > 0 && (line.charAt(end - 1) == '\n' || line.charAt(end - 1) == '\r')) {
@@ -47,26 +47,20 @@ final class ValueLines {
     }
 
     /**
-     * Where lines were replaced, removed or added: the half-open ranges in both.
-     *
-     * @param from in the lines before
-     * @param to in the lines before
-     * @param newFrom in the lines after
-     * @param newTo in the lines after
+     * A run of replaced, removed or added lines: {@code [from, to)} in the old value and {@code [newFrom, newTo)} in
+     * the new one.
      */
     record Hunk(int from, int to, int newFrom, int newTo) {
 
-        /** The lines that were there. */
         List<String> before(List<String> lines) {
             return lines.subList(from, to);
         }
 
-        /** The lines that are there instead. */
         List<String> after(List<String> lines) {
             return lines.subList(newFrom, newTo);
         }
 
-        /** Whether nothing unchanged lies between this and the next one. */
+        /** Whether {@code next} directly follows this hunk. */
         private boolean isBefore(Hunk next) {
             return to == next.from && newTo == next.newFrom;
         }
@@ -76,7 +70,7 @@ final class ValueLines {
         }
     }
 
-    /** What differs, in order. */
+    /** Returns the changed ranges, in order. */
     static List<Hunk> hunks(List<String> before, List<String> after) {
         List<Hunk> hunks = new ArrayList<>();
         compare(before, after, new Hunk(0, before.size(), 0, after.size()), MOST_ROUNDS, hunks);
@@ -102,7 +96,7 @@ final class ValueLines {
         }
     }
 
-    /** Between lines that are surely the same, the rest is compared by itself. */
+    /** Splits the range at anchor lines and compares each piece separately. */
     private static void compareAround(
             List<String> before, List<String> after, Hunk range, int rounds, List<Hunk> hunks) {
         List<int[]> anchors = rounds == 0 ? List.of() : Anchors.between(range.before(before), range.after(after));
@@ -122,7 +116,7 @@ final class ValueLines {
         compare(before, after, new Hunk(from, range.to(), newFrom, range.newTo()), rounds - 1, hunks);
     }
 
-    /** Without what both begin and end with. */
+    /** Removes the common leading and trailing lines from the range. */
     private static Hunk trimmed(List<String> before, List<String> after, Hunk range) {
         int from = range.from();
         int newFrom = range.newFrom();

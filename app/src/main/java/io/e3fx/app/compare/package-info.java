@@ -1,4 +1,4 @@
-/** Two or three values beside each other, line by line: what differs, and two changes put together; and their views. */
+/** Line-based diffs and three-way merges of values, and their views. */
 @NullMarked
 package io.e3fx.app.compare;
 

@@ -17,7 +17,7 @@ import javafx.scene.layout.Region;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 
-/** The steps of a check, filled in place: what each found, how long it took, and what to do where one fails. */
+/** Lists the steps of a connection check, each with its result, its duration, and advice if it failed. */
 final class CheckList extends VBox {
 
     private final Texts texts;
@@ -30,7 +30,7 @@ final class CheckList extends VBox {
         setId("check-list");
     }
 
-    /** Shows how far it has come; while it goes on the next step is marked. */
+    /** Shows the results so far, and highlights the next step while the check is running. */
     void show(CheckResult result, boolean isUnderWay, boolean usesSsh) {
         getChildren().clear();
         Optional<CheckStep> next = result.next().filter(_ -> isUnderWay);

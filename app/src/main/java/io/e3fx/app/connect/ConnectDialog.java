@@ -27,7 +27,7 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.VBox;
 import javafx.stage.Window;
 
-/** Asks where a cluster is and, if needed, who asks; checks it step by step, and opens it. */
+/** Prompts for a cluster's address and optional credentials, checks the connection step by step, and opens it. */
 public final class ConnectDialog {
 
     private final Dialog<ButtonType> dialog;
@@ -44,16 +44,15 @@ public final class ConnectDialog {
     private final MenuButton saved = new MenuButton();
     private final Subscriptions subscriptions = new Subscriptions();
 
-    /** What becomes of what was typed. */
+    /** Receives the result of the dialog. */
     public interface Actions {
-        /** Shows the cluster, which can be connected to. */
+        /** Opens the cluster after the check has reached it. */
         void open(ClusterAccess access, Connection connection);
 
-        /** Keeps the connection, which has a name. */
+        /** Saves the connection. Its name is never empty. */
         void save(Connection connection);
     }
 
-    /** The dialog. */
     public ConnectDialog(
             Window owner,
             Background background,
@@ -107,9 +106,9 @@ public final class ConnectDialog {
     }
 
     /**
-     * Offers these connections to begin with.
+     * Offers saved connections as a starting point.
      *
-     * @param chosen is given the one that is chosen
+     * @param chosen receives the connection that the user selects
      */
     public void offer(List<Connection> connections, Consumer<Connection> chosen) {
         for (Connection connection : connections) {
@@ -126,24 +125,22 @@ public final class ConnectDialog {
         fields.show(connection);
     }
 
-    /** Shows it, empty or with an address. */
+    /** Opens the dialog with the given addresses, which may be empty. */
     public void show(String addresses) {
         show(Connection.of(ConnectForm.of(addresses)));
     }
 
-    /** Shows it with an address, and with the fields for a user, TLS and more. */
+    /** Opens the dialog with the advanced fields (user, TLS and others) expanded. */
     public void showAll(String addresses) {
         fields.setWhole(true);
         show(addresses);
     }
 
-    /** Shows it with an address, and checks that at once. */
     public void showAndCheck(String addresses) {
         show(addresses);
         check();
     }
 
-    /** Shows it with a connection. */
     public void show(Connection connection) {
         fields.show(connection);
         dialog.show();
@@ -151,13 +148,12 @@ public final class ConnectDialog {
         fields.focus();
     }
 
-    /** Shows it with a connection and all fields. */
+    /** Opens the dialog with the advanced fields expanded. */
     public void showAll(Connection connection) {
         fields.setWhole(true);
         show(connection);
     }
 
-    /** Shows it with a connection, and checks that at once. */
     public void showAndCheck(Connection connection) {
         show(connection);
         check();
@@ -173,7 +169,7 @@ public final class ConnectDialog {
         buttons.setAlignment(Pos.CENTER_LEFT);
         VBox all = new VBox(fields, problem, list, buttons);
         all.getStyleClass().addAll("dialog-content", "connect-content");
-        // Where the screen is too low for all fields they scroll, rather than lose their last line.
+        // On a short screen, scroll the fields instead of clipping their last line.
         all.setMinHeight(VBox.USE_PREF_SIZE);
         return all;
     }
@@ -190,7 +186,7 @@ public final class ConnectDialog {
         actions.save(typed);
     }
 
-    /** The steps take the place of what was typed: both do not fit on a small screen. */
+    /** Collapses the advanced fields first, because a small screen cannot fit both them and the check's steps. */
     private void check() {
         fields.setWhole(false);
         model.check(fields.connection().form(), this::open);

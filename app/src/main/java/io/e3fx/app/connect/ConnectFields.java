@@ -31,7 +31,7 @@ import javafx.scene.layout.VBox;
 import javafx.stage.FileChooser;
 import javafx.util.StringConverter;
 
-/** The fields of a connection: the address, and on demand all else. */
+/** The input fields of a connection. The advanced fields are shown on demand. */
 final class ConnectFields extends VBox {
 
     private final Texts texts;
@@ -148,22 +148,21 @@ final class ConnectFields extends VBox {
         return details;
     }
 
-    /** Whether all fields are shown. */
+    /** Whether the advanced fields are shown. */
     boolean isWhole() {
         return more.isSelected();
     }
 
-    /** Shows all fields, or the first ones. */
     void setWhole(boolean isWhole) {
         more.setSelected(isWhole);
     }
 
-    /** Does this when fields appear or go. */
+    /** Runs the action when the advanced fields are expanded or collapsed. */
     void onResize(Runnable action) {
         more.selectedProperty().subscribe(_ -> action.run());
     }
 
-    /** What is missing yet has the focus. */
+    /** Focuses the first field that still needs input. */
     void focus() {
         TextField first = address;
         if (more.isSelected() && !address.getText().isBlank()) {
@@ -173,20 +172,19 @@ final class ConnectFields extends VBox {
         first.selectAll();
     }
 
-    /** Leaves no password in the memory of a dialog that is gone. */
+    /** Clears the password fields, so that a closed dialog does not retain passwords. */
     void forgetPasswords() {
         password.clear();
         keyPassword.clear();
     }
 
-    /** Puts other lines in for where members are reached. */
+    /** Replaces the member address mapping and focuses its field. */
     void setMapping(String lines) {
         mapping.setText(lines);
         more.setSelected(true);
         mapping.requestFocus();
     }
 
-    /** Shows this one. */
     void show(Connection connection) {
         ConnectForm form = connection.form();
         name.setText(connection.name());
@@ -210,7 +208,7 @@ final class ConnectFields extends VBox {
         cautions.forEach((caution, choice) -> choice.setSelected(form.cautions().contains(caution)));
     }
 
-    /** What is in them now. */
+    /** Builds a connection from the current input. */
     Connection connection() {
         String typed = address.getText().isBlank() ? address.getPromptText() : address.getText();
         return new Connection(
@@ -284,7 +282,7 @@ final class ConnectFields extends VBox {
         return field;
     }
 
-    /** A choice of few words, which keeps its width. */
+    /** A labelled combo box that never shrinks below its preferred width. */
     private VBox narrow(String text, ComboBox<?> choice) {
         choice.setMaxWidth(Double.MAX_VALUE);
         VBox field = field(text, choice);

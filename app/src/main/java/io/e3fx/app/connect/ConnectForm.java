@@ -20,17 +20,15 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What somebody typed to connect. Immutable; no text of it shows the password.
+ * The unparsed input of the Connect dialog. Immutable; {@code toString} omits the password.
  *
  * @param addresses client URLs, separated by commas
- * @param user a user of the cluster, or nothing
- * @param password that user's
- * @param files what TLS takes
+ * @param user the etcd user; may be empty
+ * @param files the TLS settings
  * @param mapping lines of {@code advertised = reachable}
- * @param start the directory to show, or nothing for all
- * @param cautions what was ticked
- * @param separator what separates the names in keys
- * @param ssh the SSH host, or nothing for a direct connection
+ * @param start the directory to show, or empty for all keys
+ * @param separator the character between the segments of a key
+ * @param ssh the SSH host, or empty for a direct connection
  */
 public record ConnectForm(
         String addresses,
@@ -61,21 +59,19 @@ public record ConnectForm(
     }
 
     /**
-     * Files for TLS.
+     * The TLS settings. Each string may be empty.
      *
-     * @param ca a PEM file with what the server's certificate must lead to, or nothing
-     * @param certificate a PEM or PKCS #12 file with the client's certificate, or nothing
-     * @param key a PEM file with its key, or nothing
-     * @param password opens the key, or nothing
-     * @param check whether the server has to prove who it is
+     * @param ca a PEM file with the trusted CA certificates
+     * @param certificate a PEM or PKCS #12 file with the client certificate
+     * @param key a PEM file with the client's private key
+     * @param password the password of the private key
+     * @param check whether the server's certificate is verified
      */
     public record Files(String ca, String certificate, String key, String password, TlsFiles.Check check) {
-        /** None. */
         public static Files none() {
             return new Files("", "", "", "", TlsFiles.Check.ON);
         }
 
-        /** These, with no password. */
         static Files of(TlsFiles files) {
             return new Files(text(files.trustedCa()), text(files.certificate()), text(files.key()), "", files.check());
         }
@@ -90,7 +86,7 @@ public record ConnectForm(
         }
     }
 
-    /** Which part is wrong. */
+    /** A part of the form that can be invalid. */
     public enum Field {
         ADDRESS,
         USER,
@@ -99,7 +95,7 @@ public record ConnectForm(
         MAPPING
     }
 
-    /** What was typed can't be meant. */
+    /** Thrown when a field of the form is invalid. */
     public static final class WrongException extends Exception {
         private static final long serialVersionUID = 1L;
 
@@ -110,28 +106,20 @@ public record ConnectForm(
             this.field = field;
         }
 
-        /** Where. */
         public Field field() {
             return field;
         }
     }
 
-    /** An address alone. */
     public static ConnectForm of(String addresses) {
         return of(addresses, Key.SLASH);
     }
 
-    /** Only addresses and a separator. */
     public static ConnectForm of(String addresses, char separator) {
         return new ConnectForm(addresses, "", "", Files.none(), "", "", Set.of(), separator);
     }
 
-    /**
-     * With these passwords.
-     *
-     * @param ofUser the user's
-     * @param ofKey that of the certificate's key
-     */
+    /** Returns a copy with the given passwords for the user and the private key. */
     ConnectForm with(String ofUser, String ofKey) {
         return new ConnectForm(
                 addresses,
@@ -145,15 +133,15 @@ public record ConnectForm(
                 ssh);
     }
 
-    /** Whether a password is missing: who has a name has one. */
+    /** Whether the form has a user name but no password. */
     public boolean lacksPassword() {
         return !user.isBlank() && password.isEmpty();
     }
 
     /**
-     * What it takes to connect. Reads the files of TLS, so it is not for the FX thread.
+     * Parses the form into connection settings. Reads the TLS files, so do not call it on the FX thread.
      *
-     * @throws WrongException when a part of it is wrong
+     * @throws WrongException if a field is invalid
      */
     public ClusterAccess access(SshTunnels tunnels) throws WrongException {
         if (ssh.isEmpty()) {
@@ -165,7 +153,7 @@ public record ConnectForm(
         return direct().through(tunnels.to(new SshHost(ssh)));
     }
 
-    /** The same for a form without an SSH host. */
+    /** Parses a form that has no SSH host. */
     public ClusterAccess access() throws WrongException {
         if (!ssh.isEmpty()) {
             throw new IllegalStateException("the connection needs a tunnel");
@@ -194,7 +182,7 @@ public record ConnectForm(
                     ApiVersion.V2,
                     cautions,
                     separator);
-            // The v2 API knows slashes alone, so that anything else is meant for v3.
+            // The v2 API supports only slashes, so any other separator implies v3.
             ApiVersion api = separator == Key.SLASH ? ApiVersion.V2 : ApiVersion.V3;
             return access.startingAt(access.with(api).path(start));
         } catch (IOException | InvalidPathException e) {
@@ -202,7 +190,7 @@ public record ConnectForm(
         }
     }
 
-    /** The lines that say where members are reached. */
+    /** Formats an address mapping as lines of {@code advertised = reachable}. */
     static String lines(Map<Endpoint, Endpoint> reachable) {
         StringBuilder lines = new StringBuilder();
         reachable.forEach((advertised, here) ->

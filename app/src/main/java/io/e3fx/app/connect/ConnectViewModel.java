@@ -18,18 +18,20 @@ import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.util.Subscription;
 
-/** Checks a connection step by step, can be given up, and hands it over when it can be used. Confined to the FX thread. */
+/**
+ * Runs a cancellable, step-by-step connection check and reports the connection if it is usable. Confined to the FX
+ * thread.
+ */
 public final class ConnectViewModel implements AutoCloseable {
 
-    /** What is going on. */
     public enum Phase {
-        /** Nothing, or the last check was given up. */
+        /** No check has run, or the last one was cancelled. */
         IDLE,
         CHECKING,
         DONE
     }
 
-    /** What was typed can't be meant. */
+    /** A validation error in one field of the form. */
     public record Wrong(ConnectForm.Field field, String details) {}
 
     private final Background background;
@@ -44,29 +46,26 @@ public final class ConnectViewModel implements AutoCloseable {
     private SshTunnel.Hold tunnel = () -> {};
     private Optional<ClusterAccess> checked = Optional.empty();
 
-    /** Nothing was checked yet. */
     public ConnectViewModel(Background background, Environment environment, SshTunnels tunnels) {
         this.tunnels = tunnels;
         this.background = background;
         this.environment = environment;
     }
 
-    /** What is going on. */
     public ReadOnlyObjectProperty<Phase> phaseProperty() {
         return phase.getReadOnlyProperty();
     }
 
-    /** How far the check has come. */
+    /** The results of the steps completed so far. */
     public ReadOnlyObjectProperty<CheckResult> resultProperty() {
         return result.getReadOnlyProperty();
     }
 
-    /** What of the form is wrong. */
     public ReadOnlyObjectProperty<Optional<Wrong>> wrongProperty() {
         return wrong.getReadOnlyProperty();
     }
 
-    /** Checks what was typed; {@code usable} is told when all is well, without a remark. */
+    /** Starts a check, and calls {@code usable} if it passes without warnings. */
     public void check(ConnectForm form, Consumer<? super ClusterAccess> usable) {
         cancel();
         int mine = ++run;
@@ -83,7 +82,6 @@ public final class ConnectViewModel implements AutoCloseable {
         return usesSsh;
     }
 
-    /** Gives the check up. */
     public void cancel() {
         run++;
         tunnel.close();
@@ -94,7 +92,7 @@ public final class ConnectViewModel implements AutoCloseable {
         }
     }
 
-    /** What was checked, if it can be used in spite of what was found: something spoke as etcd does. */
+    /** Returns the checked connection if the server responded as etcd, even if other steps found problems. */
     public Optional<ClusterAccess> inSpiteOfAll() {
         boolean isEtcd = result.get()
                 .step(CheckStep.VERSION)
@@ -103,7 +101,7 @@ public final class ConnectViewModel implements AutoCloseable {
         return checked.filter(_ -> isEtcd && phase.get() == Phase.DONE);
     }
 
-    /** Where members may be reached that do not answer where they say, as lines for the form. */
+    /** Suggests address mapping lines for members that do not respond at their advertised URLs. */
     public Optional<String> suggestedMapping() {
         return result.get()
                 .step(CheckStep.MEMBERS)
@@ -118,7 +116,7 @@ public final class ConnectViewModel implements AutoCloseable {
         cancel();
     }
 
-    /** What came of it, made on another thread. */
+    /** The result of a check, built on a background thread. */
     private record Outcome(Optional<ClusterAccess> access, CheckResult result, Optional<Wrong> wrong) {}
 
     private Outcome checkNow(ConnectForm form, int mine) throws InterruptedException {
@@ -160,7 +158,9 @@ public final class ConnectViewModel implements AutoCloseable {
         }
     }
 
-    /** By the v3 API only root may ask for members; others need no more than their keys. */
+    /**
+     * In the v3 API only root may list members. That is not worth a warning, since other users need only their keys.
+     */
     private static boolean isRemark(CheckResult result, CheckResult.Step step) {
         boolean mayNotAsk = result.api().filter(api -> api == ApiVersion.V3).isPresent()
                 && step instanceof CheckResult.Step.Warned(var _, ConnectionFinding.NeedsUser _);

@@ -8,15 +8,13 @@ import io.e3fx.launcher.client.Credentials;
 import java.util.Optional;
 
 /**
- * A connection as somebody keeps it. Immutable.
+ * A connection as the user saves it. Immutable.
  *
- * @param name tells it from others; empty while it is not kept
- * @param group what it is listed with; empty: none
- * @param kind what the cluster is for
- * @param colour marks its line and its tab
- * @param api the keyspace that it opens on; absent: found out each time
+ * @param name unique among saved connections; empty if unsaved
+ * @param group the heading that it is listed under; may be empty
+ * @param colour marks its row and its tab
+ * @param api the keyspace to open; empty to detect it on each connect
  * @param secrets where the passwords come from
- * @param form what it takes to connect
  */
 public record Connection(
         String name,
@@ -27,7 +25,7 @@ public record Connection(
         Secrets secrets,
         ConnectForm form) {
 
-    /** What the cluster is for. */
+    /** The environment that the cluster belongs to. */
     public enum Kind {
         OTHER,
         DEVELOPMENT,
@@ -35,7 +33,6 @@ public record Connection(
         PRODUCTION
     }
 
-    /** A mark. */
     public enum Colour {
         NONE,
         BLUE,
@@ -46,9 +43,9 @@ public record Connection(
 
     /** Where passwords come from. */
     public enum Secrets {
-        /** They are asked for each time. */
+        /** The user is prompted on each connect. */
         ASKED,
-        /** The system's keychain has them. */
+        /** Passwords are stored in the system keychain. */
         KEYCHAIN
     }
 
@@ -60,12 +57,12 @@ public record Connection(
         }
     }
 
-    /** One that is not kept. */
+    /** Creates an unsaved connection. */
     public static Connection of(ConnectForm form) {
         return new Connection("", "", Kind.OTHER, Colour.NONE, Optional.empty(), Secrets.ASKED, form);
     }
 
-    /** The same with what is asked for now, as far as files and words say it. */
+    /** Returns a copy whose form describes the given settings, without passwords. */
     public Connection with(ClusterAccess access) {
         // The v2 view of a connection has lost its separator.
         ClusterAccess typed = access.with(ApiVersion.V3);
@@ -82,17 +79,15 @@ public record Connection(
         return new Connection(name, group, kind, colour, Optional.of(access.api()), secrets, now);
     }
 
-    /** With another name. */
     public Connection named(String other) {
         return new Connection(other, group, kind, colour, api, secrets, form);
     }
 
-    /** With another form. */
     public Connection with(ConnectForm other) {
         return new Connection(name, group, kind, colour, api, secrets, other);
     }
 
-    /** As it may be written down. */
+    /** Returns a copy that is safe to store. */
     public Connection withoutPasswords() {
         return with(form.with("", ""));
     }

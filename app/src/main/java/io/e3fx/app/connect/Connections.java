@@ -8,12 +8,15 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Lists of connections, each with a name of its own. Pure. */
+/** Pure functions on lists of uniquely named connections. */
 public final class Connections {
 
     private Connections() {}
 
-    /** With this one in the place of that which had its old name, or of one that has its name; else behind the others. */
+    /**
+     * Returns the list with {@code connection} replacing the entries that have its old or new name, or appended if
+     * there are none.
+     */
     public static List<Connection> with(List<Connection> all, Optional<String> oldName, Connection connection) {
         List<Connection> next = new ArrayList<>();
         boolean isPut = false;
@@ -32,7 +35,7 @@ public final class Connections {
         return List.copyOf(next);
     }
 
-    /** With all of the others, under new names where there is a different one of the same name. */
+    /** Merges two lists, skipping duplicates and renaming added connections whose name is taken. */
     public static List<Connection> join(List<Connection> all, List<Connection> others) {
         List<Connection> next = new ArrayList<>(all);
         for (Connection other : others) {
@@ -85,7 +88,7 @@ public final class Connections {
                 form.cautions().contains(WriteCaution.READ_ONLY));
     }
 
-    /** This name, or with a number behind it that makes it new. */
+    /** Returns the name, with a number appended if it is already taken. */
     public static String freeName(List<Connection> all, String name) {
         Set<String> taken = all.stream().map(Connection::name).collect(Collectors.toSet());
         String free = name;

@@ -24,7 +24,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Connections as JSON, in the settings and in files to give away; never a password. Pure. */
+/** Converts connections to and from JSON, for the settings and for export files. Never writes a password. Pure. */
 public final class ConnectionsJson {
 
     private static final String LIST = "connections";
@@ -52,14 +52,17 @@ public final class ConnectionsJson {
 
     private ConnectionsJson() {}
 
-    /** A file to give away. */
+    /** Returns the content of an export file. */
     public static String render(List<Connection> connections) {
         String lines =
                 connections.stream().map(connection -> "  " + json(connection)).collect(Collectors.joining(",\n"));
         return "{\"" + LIST + "\":[\n" + lines + "\n]}\n";
     }
 
-    /** Reads such a file. One unknown field or value rejects all of it, because it may be a misspelled safety setting. */
+    /**
+     * Parses an export file. One unknown field or value rejects the whole file, because it may be a misspelled safety
+     * setting.
+     */
     public static List<Connection> parse(String text) throws UnfitFileException {
         UserFiles.checkSyntax(Format.JSON, text);
         JsonObject file;
@@ -108,7 +111,7 @@ public final class ConnectionsJson {
         }
     }
 
-    /** One of them; what is empty is left out. */
+    /** Converts one connection, omitting empty fields. */
     public static JsonObject json(Connection connection) {
         ConnectForm form = connection.form();
         return JsonObject.EMPTY

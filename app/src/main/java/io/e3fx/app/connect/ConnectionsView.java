@@ -22,37 +22,32 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 
-/** The connections that somebody keeps, by group, and what can be done with each. */
+/** Lists the saved connections by group, each with a menu of actions. */
 public final class ConnectionsView extends VBox {
 
-    /** What is asked of the window. */
+    /** The actions that the view delegates to the window. */
     public interface Actions {
-        /** Shows the cluster. */
         void open(Connection connection);
 
-        /** Asks for a new connection. */
+        /** Prompts for a new connection. */
         void add();
 
-        /** Lets change it. */
         void edit(Connection connection);
 
-        /** Makes another one like it. */
         void duplicate(Connection connection);
 
-        /** Forgets it. */
         void delete(Connection connection);
 
-        /** Adds those of a file. */
+        /** Imports connections from a file. */
         void takeFile();
 
-        /** Writes all to a file. */
+        /** Exports all connections to a file. */
         void giveFile();
     }
 
     private final Actions actions;
     private final Texts texts;
 
-    /** Without a connection. */
     public ConnectionsView(Actions actions, Texts texts) {
         this.actions = actions;
         this.texts = texts;
@@ -60,7 +55,7 @@ public final class ConnectionsView extends VBox {
         show(List.of());
     }
 
-    /** Shows these, by group and name. */
+    /** Shows the connections, sorted by group and name. */
     public void show(List<Connection> connections) {
         MenuButton menu = menu(
                 texts.get("connections.more"),
@@ -133,7 +128,7 @@ public final class ConnectionsView extends VBox {
         return row;
     }
 
-    /** A spot of this colour. */
+    /** Creates a coloured dot. */
     public static Region mark(Connection.Colour colour) {
         Region mark = new Region();
         mark.getStyleClass().addAll("connection-mark", "mark-" + colour.name().toLowerCase(Locale.ROOT));

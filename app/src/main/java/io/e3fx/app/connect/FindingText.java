@@ -10,7 +10,7 @@ import java.time.format.FormatStyle;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** Says what is wrong with a step, and what to do next. Immutable. */
+/** Describes why a step of the connection check failed, and what to do next. Immutable. */
 final class FindingText {
 
     private static final DateTimeFormatter DAY =

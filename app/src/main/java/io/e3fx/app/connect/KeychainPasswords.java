@@ -4,17 +4,16 @@ import com.github.javakeyring.Keyring;
 import com.github.javakeyring.PasswordAccessException;
 import java.util.Optional;
 
-/** Passwords of connections in the system's keychain. Waits for it, so it is not for the FX thread. Stateless. */
-// Closing a keychain declares any exception, an interruption among them.
+/** Stores connection passwords in the system keychain. Blocks, so do not use it on the FX thread. Stateless. */
+// Keyring.close() declares Exception, which includes InterruptedException.
 @SuppressWarnings("try")
 public final class KeychainPasswords {
 
     private static final String APPLICATION = "e3fx";
 
-    /** With the keychain that is there, if one is. */
     public KeychainPasswords() {}
 
-    /** The form with the passwords that the keychain has for it. */
+    /** Returns the form with its passwords filled in from the keychain. */
     public ConnectForm fill(ConnectForm form) {
         try (Keyring keychain = Keyring.create()) {
             return form.with(
@@ -27,7 +26,7 @@ public final class KeychainPasswords {
         }
     }
 
-    /** Keeps the passwords of this form; false where no keychain answers. */
+    /** Stores the form's passwords. Returns false if no keychain is available. */
     public boolean keep(ConnectForm form) {
         try (Keyring keychain = Keyring.create()) {
             if (!form.password().isEmpty()) {

@@ -19,9 +19,9 @@ public final class PasswordDialog extends RequestDialog {
     private Optional<Connection> answer = Optional.empty();
 
     /**
-     * Asks.
+     * Creates the dialog.
      *
-     * @param answered given the connection with its password, or nothing when nobody wants to say it
+     * @param answered receives the connection with its password, or empty if the user cancels
      */
     public PasswordDialog(Window owner, Connection connection, Texts texts, Consumer<Optional<Connection>> answered) {
         super(

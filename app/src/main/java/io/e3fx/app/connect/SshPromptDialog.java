@@ -21,7 +21,7 @@ import javafx.scene.control.TextArea;
 import javafx.stage.Stage;
 import javafx.stage.Window;
 
-/** Shows a prompt of ssh: a host key to confirm, or a secret to enter. */
+/** Shows an ssh prompt: a host key to confirm, or a secret to enter. */
 public final class SshPromptDialog extends RequestDialog {
 
     private final boolean isHostKey;
@@ -29,7 +29,7 @@ public final class SshPromptDialog extends RequestDialog {
     private final PasswordField secret = new PasswordField();
     private Optional<String> reply = Optional.empty();
 
-    /** A reconnect can open it while the user types, so Enter does not trust a key. */
+    /** A reconnect can open this dialog while the user is typing, so Enter must not accept a host key. */
     private SshPromptDialog(Window owner, SshPrompt prompt, Texts texts, Consumer<Optional<String>> replied) {
         super(
                 owner,

@@ -1,4 +1,4 @@
-/** Connecting to a cluster: what is asked for, and a check that names the step that fails and what to do about it. */
+/** Connecting to a cluster: the Connect dialog, saved connections, and a check that explains which step failed. */
 @NullMarked
 package io.e3fx.app.connect;
 

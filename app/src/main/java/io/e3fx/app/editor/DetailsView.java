@@ -22,7 +22,7 @@ import javafx.scene.layout.VBox;
 /** The exact name, revisions, size, lease, TTL and recent history of the selected key. */
 public final class DetailsView extends ScrollPane implements AutoCloseable {
 
-    /** A longer key is cut; copying gives all of it. */
+    /** A longer key is truncated for display, but copied in full. */
     private static final int MAX_KEY_CHARS = 400;
 
     private final Texts texts;
@@ -39,9 +39,9 @@ public final class DetailsView extends ScrollPane implements AutoCloseable {
      * Shows the model's key.
      *
      * @param ttl closed with this view
-     * @param history absent if the API keeps none; closed with this view
+     * @param history absent if the API has no history; closed with this view
      * @param copyItems the items of the "Copy as" menu
-     * @param mailbox shows a key one pulse after its value, so that the two are not one long stall
+     * @param mailbox delays the details until one pulse after the value, to avoid one long UI stall
      */
     public DetailsView(
             EditorViewModel model,
@@ -108,7 +108,7 @@ public final class DetailsView extends ScrollPane implements AutoCloseable {
         });
     }
 
-    /** A part that stays is not added again: it would lose the focus. */
+    /** Adds or removes a part. A part that is already present is not re-added, because it would lose the focus. */
     private void include(Node part, boolean isIncluded) {
         if (!isIncluded) {
             content.getChildren().remove(part);

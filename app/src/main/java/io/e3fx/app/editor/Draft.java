@@ -6,17 +6,16 @@ import io.e3fx.launcher.client.KeyNode;
 import java.util.Optional;
 
 /**
- * What was typed and not saved. Immutable.
+ * An unsaved edit of a value. Immutable.
  *
- * @param base the key as it was read when typing began
- * @param text what is typed
- * @param merge how it is being put together with what others have made of the key
+ * @param base the key as it was read when editing began
+ * @param text the edited value
+ * @param merge the unfinished merge with a concurrent change, if any
  */
 record Draft(KeyNode base, Bytes text, Optional<UnfinishedMerge> merge) {
 
     private static final int BYTES_A_CHARACTER = 2;
 
-    /** One that is not being merged. */
     Draft(KeyNode base, Bytes text) {
         this(base, text, Optional.empty());
     }
@@ -29,7 +28,7 @@ record Draft(KeyNode base, Bytes text, Optional<UnfinishedMerge> merge) {
         return base.key();
     }
 
-    /** How much room it takes in memory, about. */
+    /** The approximate size in memory. */
     long bytes() {
         return (long) BYTES_A_CHARACTER
                 * (key().bytes().size()

@@ -17,38 +17,37 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The drafts of one cluster as files, one for each key, each replaced as a whole and readable by its owner alone. Not
- * for the FX thread. Confined to one thread at a time.
+ * Stores the drafts of one cluster, one file per key. Files are replaced atomically and are readable only by their
+ * owner. Must not be called on the FX thread. Confined to one thread at a time.
  */
 final class DraftFiles {
 
-    /** A file holds what was read and what is typed; longer ones are left on the disk and not read. */
+    /** The limit for one file, which holds both the base and the edited value. Larger files stay on disk unread. */
     static final long MOST_FILE_BYTES = 64L * 1024 * 1024;
 
     private static final String SUFFIX = ".draft";
     private static final String DAMAGED = ".damaged";
 
-    /** Six bytes for a character of two, at worst, and what else there is. */
+    /** The worst-case ratio of file size to memory size: a two-byte character is escaped as six bytes. */
     private static final int GROWTH = 3;
 
     private final Path folder;
     private final DraftLimits limits;
 
-    /** The files in this folder, which need not exist. */
+    /** The folder need not exist. */
     DraftFiles(Path folder, DraftLimits limits) {
         this.folder = folder;
         this.limits = limits;
     }
 
     /**
-     * What was found.
+     * The result of loading the folder.
      *
-     * @param drafts those that could be read
-     * @param damaged files that could not; they were renamed, so that nothing overwrites them
+     * @param damaged the unreadable files, which were renamed so that nothing overwrites them
      */
     record Found(List<Draft> drafts, List<Path> damaged) {}
 
-    /** As many as there is room for; others stay on the disk. */
+    /** Loads drafts up to the limits. The rest stay on disk. */
     Found load() throws IOException {
         List<Draft> drafts = new ArrayList<>();
         List<Path> damaged = new ArrayList<>();
@@ -97,7 +96,7 @@ final class DraftFiles {
     }
 
     /**
-     * Replaces what was kept of this key.
+     * Replaces the stored draft of the same key.
      *
      * @throws IOException with the file's name
      */
@@ -107,12 +106,12 @@ final class DraftFiles {
         AtomicFile.writeSecret(file(draft.key()), out -> out.write(content));
     }
 
-    /** A merge is left out where with it the file would be too long to be read again. */
+    /** Omits the merge if it would make the file too large to be read back. */
     private static Draft fitting(Draft draft) {
         return GROWTH * draft.bytes() > MOST_FILE_BYTES ? draft.withoutMerge() : draft;
     }
 
-    /** Forgets a draft, unless its file holds another one by now: that of a second window. */
+    /** Deletes the draft's file, unless another instance of the app has since stored a different draft in it. */
     void remove(Draft draft) throws IOException {
         Path file = file(draft.key());
         if (read(file).filter(there -> !isSame(there, draft)).isEmpty()) {
@@ -120,7 +119,7 @@ final class DraftFiles {
         }
     }
 
-    /** A file does not hold what was left of a time to live. */
+    /** Used instead of {@code equals} because the file does not store the remaining TTL. */
     private static boolean isSame(Draft one, Draft other) {
         return one.text().equals(other.text())
                 && one.base().modRevision() == other.base().modRevision()
@@ -129,7 +128,7 @@ final class DraftFiles {
                         .equals(other.merge().map(UnfinishedMerge::progress));
     }
 
-    /** A key may be longer than a file's name and hold what no file's name may. */
+    /** Hashes the key, which may be too long for a file name or contain illegal characters. */
     private Path file(Key key) {
         String name = key + (key.separator() == Key.SLASH ? "" : "\0" + key.separator()) + (key.isOwn() ? "\0" : "");
         byte[] digest = Digests.sha256().digest(name.getBytes(StandardCharsets.UTF_16BE));

@@ -36,7 +36,7 @@ final class DraftJson {
         return JsonStyle.ASCII.write(json.withoutNulls());
     }
 
-    /** Reads either format. A damaged draft may also cause an IllegalArgumentException or a DateTimeException. */
+    /** Reads either format. A corrupt draft may also cause an IllegalArgumentException or a DateTimeException. */
     static Draft parse(String text) throws IOException {
         JsonObject json = JsonObject.parse(text);
         if (!isFormat1(json) && json.number("version") != VERSION) {
@@ -49,7 +49,7 @@ final class DraftJson {
         return new Draft(node(json, Names.BASE), bytes(json, "text"), merge);
     }
 
-    /** What the parts of a node are called. */
+    /** The JSON field names for a node. */
     private record Names(String value, String modRevision, String createRevision, String expiration, String lease) {
         static final Names BASE = new Names("base", "modifiedIndex", "createdIndex", "expiration", "lease");
         static final Names THEIRS =

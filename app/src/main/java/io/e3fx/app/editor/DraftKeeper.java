@@ -12,20 +12,23 @@ import java.util.Map;
 import javafx.util.Subscription;
 
 /**
- * The drafts of one cluster, of all pages that show it: brings them back, and keeps them on the disk as they change, so
- * that what was typed is there a moment later, however the application ends. A key has one draft: while a page has it,
- * others do not begin another. When a page closes, its drafts go to another page, or rest until there is one. Confined to
- * the FX thread, apart from writing.
+ * Restores and persists the drafts of one cluster for all pages that show it. Edits reach the disk after a short delay,
+ * so they survive a crash. A key has at most one draft: while one page owns it, no other page can edit the key. When a
+ * page closes, its drafts move to another page, or wait for the next one to open. Confined to the FX thread, except for
+ * writing.
  */
 final class DraftKeeper {
 
-    /** Typing is not slowed down by the disk, and no more than this is lost when the process is killed. */
+    /**
+     * The delay before writing. It keeps the disk from slowing down typing, and bounds the loss if the process is
+     * killed.
+     */
     static final Duration QUIET = Duration.ofMillis(200);
 
-    /** A disk that is full or away is tried again after this, then after twice as long each time. */
+    /** The delay before the first retry when the disk is full or unavailable. It doubles with each attempt. */
     static final Duration FIRST_RETRY = Duration.ofSeconds(1);
 
-    /** Someone who has made room does not wait longer than this. */
+    /** Caps the backoff, so that drafts are written soon after the user frees disk space. */
     private static final Duration LONGEST_RETRY = Duration.ofMinutes(1);
 
     private final DraftWriter writer;
@@ -33,7 +36,7 @@ final class DraftKeeper {
     private final Duration firstRetry;
     private final List<Page> pages = new ArrayList<>();
 
-    /** Those that no page has. */
+    /** Drafts that no page owns. */
     private final Map<Key, Draft> resting = new HashMap<>();
 
     private final Object waiting = new Object();
@@ -47,7 +50,7 @@ final class DraftKeeper {
     private boolean isProblemTold;
     private boolean isLeftOutTold;
 
-    /** The drafts in these files, which are read when the first page joins. */
+    /** Creates a store that reads its files when the first page joins. */
     DraftKeeper(DraftWriter writer, Background background, Duration firstRetry) {
         this.writer = writer;
         this.background = background;
@@ -55,7 +58,9 @@ final class DraftKeeper {
         this.retry = firstRetry;
     }
 
-    /** Gives the page what rests, then keeps what is typed in it, until the subscription ends. */
+    /**
+     * Restores the unowned drafts into the page, then persists the page's drafts until the subscription is cancelled.
+     */
     Subscription join(EditorViewModel editor, Drafts.Listener listener) {
         Page page = new Page(editor, listener);
         pages.add(page);
@@ -122,7 +127,7 @@ final class DraftKeeper {
         }
     }
 
-    /** All that is to be on the disk; of two drafts of a key that were begun before it was known, the first page's. */
+    /** Returns all drafts to persist. If two pages have a draft of the same key, the first page wins. */
     private Map<Key, Draft> all() {
         Map<Key, Draft> all = new HashMap<>(resting);
         pages.forEach(page -> page.editor.draftsProperty().get().forEach(all::putIfAbsent));
@@ -157,7 +162,7 @@ final class DraftKeeper {
         try {
             background.scheduler().sleep(QUIET);
         } catch (InterruptedException _) {
-            // The application ends: what is left is written now.
+            // The app is exiting: write the pending drafts immediately.
             Thread.currentThread().interrupt();
         }
     }

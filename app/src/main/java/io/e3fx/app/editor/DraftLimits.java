@@ -3,17 +3,17 @@ package io.e3fx.app.editor;
 import java.util.Collection;
 
 /**
- * How many drafts of one cluster are kept. Immutable.
+ * Limits on the drafts of one cluster. Immutable.
  *
- * @param maxDrafts more are no work in progress any more
- * @param maxBytes all of them are held in memory, and read when the cluster is opened
+ * @param maxDrafts the most that can plausibly be work in progress
+ * @param maxBytes the total size, limited because all drafts are loaded into memory when the cluster is opened
  */
 record DraftLimits(int maxDrafts, long maxBytes) {
 
-    /** Two hundred keys; or, of values of a megabyte, sixteen. */
+    /** Allows 200 drafts, or 16 drafts of one-megabyte values. */
     static final DraftLimits DEFAULTS = new DraftLimits(200, 64L * 1024 * 1024);
 
-    /** Whether one more draft can begin beside these. */
+    /** Whether another draft may be added to these. */
     boolean haveRoom(Collection<Draft> drafts) {
         return drafts.size() < maxDrafts
                 && drafts.stream().mapToLong(Draft::bytes).sum() < maxBytes;

@@ -9,35 +9,36 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Brings the files of drafts up to what is wanted, and knows what they hold. Not for the FX thread. Thread-safe. */
+/**
+ * Synchronizes the draft files with the current drafts, tracking which ones have been written. Must not be called on
+ * the FX thread. Thread-safe.
+ */
 final class DraftWriter {
 
     private final DraftFiles files;
     private final DraftLimits limits;
     private final Map<Key, Draft> written = new HashMap<>();
 
-    /** Files of which nothing is known. */
     DraftWriter(DraftFiles files, DraftLimits limits) {
         this.files = files;
         this.limits = limits;
     }
 
     /**
-     * What came of it.
+     * The result of a write.
      *
-     * @param problem the first thing that could not be written; the next attempt tries all of it again
-     * @param leftOut keys for whose drafts there is no room
+     * @param problem the first I/O error; the next attempt retries everything that failed
+     * @param leftOut the keys whose drafts exceed the limits
      */
     record Outcome(Optional<String> problem, List<Key> leftOut) {}
 
-    /** What the files hold. */
     synchronized DraftFiles.Found load() throws IOException {
         DraftFiles.Found found = files.load();
         found.drafts().forEach(draft -> written.put(draft.key(), draft));
         return found;
     }
 
-    /** Writes what is new, removes what is not wanted any more. Who is on the disk keeps the room. */
+    /** Writes new and changed drafts and deletes obsolete ones. At the limit, drafts already on disk take priority. */
     synchronized Outcome write(Map<Key, Draft> wanted) {
         List<String> problems = new ArrayList<>();
         List<Key> leftOut = new ArrayList<>();

@@ -11,8 +11,8 @@ import java.util.Map;
 import javafx.util.Subscription;
 
 /**
- * What is typed and not saved in all clusters that this process shows: one store for each cluster, however many pages show
- * it, so that none overwrites what another keeps. Confined to the FX thread.
+ * The drafts of all clusters that are open in this process. All pages of a cluster share one store, so they cannot
+ * overwrite each other's drafts. Confined to the FX thread.
  */
 public final class Drafts {
 
@@ -22,7 +22,7 @@ public final class Drafts {
     private final Duration firstRetry;
     private final Map<String, DraftKeeper> keepers = new HashMap<>();
 
-    /** Drafts in this folder, which need not exist. */
+    /** Stores drafts in the given folder, which need not exist. */
     public Drafts(Path home, Background background) {
         this(home, background, DraftLimits.DEFAULTS, DraftKeeper.FIRST_RETRY);
     }
@@ -34,21 +34,21 @@ public final class Drafts {
         this.firstRetry = firstRetry;
     }
 
-    /** Told what becomes of drafts. */
+    /** Notified of restored drafts and storage errors. */
     public interface Listener {
-        /** The drafts of these keys, one at least, came back. */
+        /** Called when drafts were restored. The list is never empty. */
         void restored(List<Key> keys);
 
-        /** So many files could not be read and were set aside. */
+        /** Called when {@code count} files could not be read and were renamed. */
         void damaged(int count);
 
-        /** Something can't be kept; told once, until it could. */
+        /** Called when drafts cannot be persisted. Not repeated until the problem has cleared. */
         void warn(Trouble trouble);
     }
 
-    /** What can not be kept on the disk. */
+    /** The reason why drafts cannot be persisted. */
     public sealed interface Trouble {
-        /** The disk does not take it; it is tried again. */
+        /** An I/O error occurred. Failed writes are retried. */
         record NotWritten(String problem) implements Trouble {}
 
         /** There are too many drafts, or too large ones. */
@@ -61,8 +61,8 @@ public final class Drafts {
     }
 
     /**
-     * Gives the editor what was kept of this cluster, and keeps what is typed in it until the subscription ends; then its
-     * drafts are for the next one.
+     * Restores the cluster's stored drafts into the editor, and persists the editor's drafts until the subscription is
+     * cancelled. They then pass to the next editor.
      */
     public Subscription join(String clusterId, EditorViewModel editor, Listener listener) {
         return keepers.computeIfAbsent(clusterId, id -> {
@@ -72,7 +72,7 @@ public final class Drafts {
                 .join(editor, listener);
     }
 
-    /** What a server calls itself must not lead out of the folder. */
+    /** Prevents path traversal through the cluster ID, which the server supplies. */
     private static String folderName(String clusterId) {
         return clusterId.matches("[A-Za-z0-9-]{1,64}")
                 ? clusterId

@@ -20,7 +20,7 @@ import javafx.scene.input.MouseEvent;
 import javafx.scene.layout.StackPane;
 import org.jspecify.annotations.Nullable;
 
-/** The keys with something typed and not saved, be they open or not. */
+/** Lists the keys that have drafts, whether or not they are open. */
 public final class DraftsView extends StackPane implements AutoCloseable {
 
     private final EditorViewModel model;
@@ -75,7 +75,7 @@ public final class DraftsView extends StackPane implements AutoCloseable {
         Nodes.show(empty, keys.isEmpty());
     }
 
-    /** One draft: its key, and what it is built on. */
+    /** Shows a draft's key and base revision. */
     private final class DraftCell extends ListCell<Key> {
         DraftCell() {
             addEventHandler(MouseEvent.MOUSE_CLICKED, click -> {

@@ -8,59 +8,57 @@ import io.e3fx.launcher.client.KeyNode;
 import java.util.Optional;
 
 /**
- * Where the editor stands with one key: a machine of values, {@link #next} is all it does. What was typed is never
- * lost by anything that happens on the server. Immutable.
+ * The editor's state for one key: a pure state machine driven by {@link #next}. No change on the server ever discards a
+ * draft. Immutable.
  */
 public sealed interface EditState {
 
-    /** Nothing is chosen. */
+    /** No key is selected. */
     record Nothing() implements EditState {}
 
     /** The node is being read. */
     record Loading(Key key) implements EditState {}
 
     /**
-     * The key or directory is not there, or not any more.
+     * The key or directory does not exist.
      *
-     * @param how what has removed it; not known if it was not there when it was read
+     * @param how the cause of the removal; unknown if a read found the key missing
      */
     record Gone(Key key, Theirs.Removal how) implements EditState {}
 
-    /** It could not be read. */
     record Unreadable(Key key, Problem problem) implements EditState {}
 
     /**
-     * A key or directory is shown as the server has it.
+     * The server's version of a key or directory is shown.
      *
-     * @param remark how it came to be so, if that has to be said
+     * @param remark a notice to show with it
      */
     record Viewing(KeyNode node, Remark remark) implements EditState {
-        /** With nothing to be said. */
         public Viewing(KeyNode node) {
             this(node, Remark.NONE);
         }
     }
 
-    /** What has to be said of a value that is shown. */
+    /** A notice that is shown with the value. */
     enum Remark {
         NONE,
-        /** The draft is what the server had already; nothing was written. */
+        /** The server already had the draft's value, so nothing was written. */
         ALREADY_SO,
-        /** The save was not answered, and it turned out that it was done. */
+        /** The save got no response, but a later read showed that it was applied. */
         SAVED_AFTER_ALL,
-        /** Editing does not begin: there are as many drafts as can be kept. */
+        /** Editing is blocked because the draft limit has been reached. */
         TOO_MANY_DRAFTS,
-        /** Editing does not begin: another page of the cluster has a draft of the key. */
+        /** Editing is blocked because another page of the cluster has a draft of the key. */
         DRAFT_ELSEWHERE
     }
 
     /**
-     * A draft is being written.
+     * The value is being edited.
      *
-     * @param base what was read; its mod revision is what a save compares with
-     * @param draft what was typed
-     * @param theirs what the server has meanwhile, if that is another value
-     * @param note what came of the last attempt to save
+     * @param base the key as it was read; a save is conditional on its mod revision
+     * @param draft the edited value
+     * @param theirs any concurrent change on the server
+     * @param note the outcome of the last attempt to save
      */
     record Editing(KeyNode base, Bytes draft, Theirs theirs, Note note) implements EditState {
         /** Whether a save would change anything. */
@@ -68,73 +66,71 @@ public sealed interface EditState {
             return !base.value().orElse(Bytes.EMPTY).equals(draft);
         }
 
-        /** Whether the server has meanwhile got what was typed. */
+        /** Whether a concurrent change has set the key to the draft's value. */
         public boolean isAlreadyThere() {
             return theirs instanceof Theirs.Changed(KeyNode node)
                     && node.value().orElse(Bytes.EMPTY).equals(draft);
         }
     }
 
-    /** A save is under way. */
+    /** A save is in flight. */
     record Saving(KeyNode base, Bytes draft, Theirs theirs) implements EditState {}
 
-    /** A save was refused because the key is no longer what was read; theirs is read for comparison. */
+    /** A save was rejected because the key has changed. The current value is being read for comparison. */
     record Comparing(KeyNode base, Bytes draft) implements EditState {}
 
-    /** A save was sent and not answered; the key is read again to see what came of it. */
+    /** A save got no response. The key is being read to find out whether the save was applied. */
     record Resolving(KeyNode base, Bytes draft, String details) implements EditState {}
 
-    /** What the server has beside a draft. */
+    /** The state of the key on the server, relative to the draft's base. */
     sealed interface Theirs {
-        /** What was read is still what there is. */
+        /** The value has not changed since it was read. */
         record Same() implements Theirs {}
 
-        /** The key was changed, by someone else or in another place of this window. */
+        /** The key was changed, by another client or elsewhere in this app. */
         record Changed(KeyNode node) implements Theirs {}
 
         /**
          * The key was removed.
          *
-         * @param modRevision of the removal; 0 when it is not known
-         * @param how what has removed it
+         * @param modRevision the revision of the removal, or 0 if unknown
          */
         record Removed(long modRevision, Removal how) implements Theirs {}
 
-        /** What has removed a key. */
+        /** The cause of a removal. */
         enum Removal {
-            /** Not known: the key was only read, and not there. */
+            /** A read found the key missing, so the cause is unknown. */
             UNKNOWN,
-            /** Somebody. */
             DELETED,
-            /** Its time to live has ended, or that of a directory above it. */
+            /** The TTL of the key or of a parent directory expired. */
             EXPIRED
         }
     }
 
-    /** What came of the last attempt to save. */
+    /** The outcome of the last attempt to save. */
     sealed interface Note {
-        /** There was none, or it is settled. */
+        /** There was no attempt, or its outcome has been dealt with. */
         record None() implements Note {}
 
-        /** Someone else was faster; nothing was overwritten. */
+        /** Another write came first; nothing was overwritten. */
         record Conflict() implements Note {}
 
-        /** Only the key's time to live was changed meanwhile: what was read still holds, and a save will go through. */
+        /** Only the key's TTL had changed. The base value is still current, so saving again will succeed. */
         record Renewed() implements Note {}
 
-        /** It was surely not saved. */
+        /** The save was definitely not applied. */
         record Failed(Problem problem) implements Note {}
 
-        /** It was sent and not answered; the server does not show it (yet). */
+        /** The save got no response, and the new value is not visible on the server so far. */
         record Unknown(String details) implements Note {}
 
-        /** It was not sent: to write this value destroys something, and that has to be wanted. */
+        /** The save was not sent because it would corrupt the value. The user must confirm it. */
         record Warned(ValueWarning warning) implements Note {}
     }
 
-    /** What happens to the editor. */
+    /** An event that drives the state machine. */
     sealed interface Input {
-        /** A path was chosen. */
+        /** The selection changed. */
         record Chosen(Optional<Key> key) implements Input {}
 
         /** The key was read. */
@@ -143,7 +139,7 @@ public sealed interface EditState {
         /** The key of a restored draft was read. Its base may be from before a rollback, so indexes are not compared. */
         record Reread(KeyNode node) implements Input {}
 
-        /** The key was read and is not there. */
+        /** A read found that the key does not exist. */
         record NotThere(Key key) implements Input {}
 
         /** The key could not be read. */
@@ -152,63 +148,62 @@ public sealed interface EditState {
         /** Editing begins. */
         record Begin() implements Input {}
 
-        /** Editing is asked for, but there can be no draft. */
+        /** Editing was requested but is blocked. */
         record Hold(Remark why) implements Input {}
 
-        /** The draft is now this. */
+        /** The user edited the draft. */
         record Typed(Bytes draft) implements Input {}
 
-        /** The draft is to be saved. */
+        /** The user requested a save. */
         record Save() implements Input {}
 
-        /** The draft is to be written although there was a warning. */
+        /** The user confirmed a save despite a warning. */
         record SaveAnyway() implements Input {}
 
-        /** The draft is to be written as a new key, after someone else has removed it. */
+        /** The user asked to recreate the removed key from the draft. */
         record CreateAgain() implements Input {}
 
         /** The draft was saved. */
         record Saved(KeyNode node) implements Input {}
 
-        /** The save was refused: the key is no longer what was read. */
+        /** The save was rejected because the key has changed since it was read. */
         record Refused() implements Input {}
 
-        /** The save was surely not done. */
+        /** The save was definitely not applied. */
         record NotSaved(Problem problem) implements Input {}
 
-        /** The save was sent and not answered. */
+        /** The save was sent but got no response. */
         record Unanswered(String details) implements Input {}
 
-        /** The watch says the key is now this. */
+        /** The watch reported a new version of the key. */
         record ServerChanged(KeyNode node) implements Input {}
 
-        /** The watch says the key is gone. */
+        /** The watch reported that the key was removed. */
         record ServerRemoved(Key key, long modRevision, Theirs.Removal how) implements Input {}
 
-        /** The draft is given up. */
+        /** The user discarded the draft. */
         record Revert() implements Input {}
 
-        /** The draft is given up for what the server has. */
+        /** The user discarded the draft in favour of the server's value. */
         record TakeTheirs() implements Input {}
 
-        /** The draft stays, and the next save replaces what the server has now. */
+        /** The user kept the draft, so the next save overwrites the server's current value. */
         record KeepMine() implements Input {}
 
         /**
-         * Both changes were put together.
+         * The user completed a merge.
          *
-         * @param draft what came of it
-         * @param theirs what was put into it; the next save compares with this
+         * @param draft the merged value
+         * @param theirs the server's version that was merged, which becomes the base of the next save
          */
         record Merged(Bytes draft, KeyNode theirs) implements Input {}
     }
 
-    /** The state before anything was chosen. */
     static EditState initial() {
         return new Nothing();
     }
 
-    /** The path that this is about. */
+    /** The key that this state refers to. */
     default Optional<Key> path() {
         return switch (this) {
             case Nothing _ -> Optional.empty();
@@ -223,7 +218,7 @@ public sealed interface EditState {
         };
     }
 
-    /** What was typed and not saved. */
+    /** The draft's value, if there is a draft. */
     default Optional<Bytes> typed() {
         return switch (this) {
             case Editing editing -> Optional.of(editing.draft());
@@ -234,7 +229,7 @@ public sealed interface EditState {
         };
     }
 
-    /** What was read, if anything was. */
+    /** The node as it was read from the server, if any. */
     default Optional<KeyNode> shown() {
         return switch (this) {
             case Viewing viewing -> Optional.of(viewing.node());
@@ -246,7 +241,7 @@ public sealed interface EditState {
         };
     }
 
-    /** The state after this has happened; the same object when it means nothing here. */
+    /** Returns the next state, or this instance if the input does not apply. */
     default EditState next(Input input) {
         return EditTransitions.next(this, input);
     }

@@ -73,7 +73,7 @@ final class EditTransitions {
         }
         return switch (state) {
             case Loading _, Gone _, Unreadable _, Viewing _ -> new Viewing(node);
-            // A member that lags behind answers with what was there before the draft began.
+            // A lagging member may return a version older than the draft's base.
             case Editing editing when node.modRevision() < editing.base().modRevision() -> state;
             case Editing editing -> withTheirs(editing.base(), editing.draft(), node, editing.note());
             case Comparing comparing -> compared(comparing, node);
@@ -82,7 +82,7 @@ final class EditTransitions {
         };
     }
 
-    /** Why a save was refused: someone had the same in mind, or only touched the time to live, or it is a conflict. */
+    /** Classifies a rejected save: the same value was already written, only the TTL changed, or there is a conflict. */
     private static EditState compared(Comparing comparing, KeyNode node) {
         if (isValue(node, comparing.draft())) {
             return new Viewing(node, Remark.ALREADY_SO);
@@ -98,7 +98,7 @@ final class EditTransitions {
         return base.isDirectory() == now.isDirectory() && base.value().equals(now.value());
     }
 
-    /** What the key holds now tells whether the save has happened after all. */
+    /** Infers from the key's current value whether the save was applied. */
     private static EditState resolved(Resolving resolving, KeyNode node) {
         boolean isMine = node.modRevision() > resolving.base().modRevision() && isValue(node, resolving.draft());
         if (isMine) {
@@ -107,7 +107,7 @@ final class EditTransitions {
         return withTheirs(resolving.base(), resolving.draft(), node, new Note.Unknown(resolving.details()));
     }
 
-    /** Where only the index or the time to live is another, the draft is from now on one on what is there now. */
+    /** Records a concurrent change. If only the revision or the TTL differs, rebases the draft instead. */
     private static Editing withTheirs(KeyNode base, Bytes draft, KeyNode now, Note note) {
         return hasSameValue(base, now)
                 ? new Editing(now, draft, SAME, afterRenewal(note))
@@ -167,7 +167,7 @@ final class EditTransitions {
                 : state;
     }
 
-    /** A warning was about the draft as it was; the next save tells again what there is to tell. */
+    /** Clears a warning, which applied to the previous text. The next save checks again. */
     private static Note afterTyping(Note note) {
         return note instanceof Note.Warned ? NONE : note;
     }
@@ -202,7 +202,7 @@ final class EditTransitions {
         return new Saving(editing.base(), editing.draft(), SAME);
     }
 
-    /** The same draft with what has to be said before it is written, if there is something. */
+    /** Returns the state with a warning attached, if saving the draft needs one. */
     private static Optional<EditState> warned(Editing editing) {
         return ValueWarning.of(editing.base().value().orElse(Bytes.EMPTY), editing.draft())
                 .map(warning ->
@@ -281,7 +281,7 @@ final class EditTransitions {
                 : state;
     }
 
-    /** What was changed after the merge began stays theirs. */
+    /** A change that arrived after the merge began remains a concurrent change. */
     private static EditState merged(EditState state, Input.Merged merged) {
         if (!(state instanceof Editing editing)) {
             return state;

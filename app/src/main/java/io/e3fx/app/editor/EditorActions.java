@@ -3,21 +3,20 @@ package io.e3fx.app.editor;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
 
-/** What the editor asks of the window around it. */
+/** Actions that the editor delegates to the enclosing window. */
 public interface EditorActions {
 
-    /** Shows another place. */
     void open(Key path);
 
-    /** Removes the key or directory, after asking. */
+    /** Deletes the key or directory after confirmation. */
     void delete(KeyNode node);
 
-    /** Whether the cluster tells what its keys were, so that they can be brought back. */
+    /** Whether the cluster has a history from which deleted keys can be restored. */
     boolean keepsHistory();
 
-    /** Makes this key and those below it again, after asking. */
+    /** Restores this key and the keys below it after confirmation. */
     void bringBack(Key path);
 
-    /** Puts a text on the clipboard and says so. */
+    /** Copies the text to the clipboard and notifies the user. */
     void copy(String text, String what);
 }

@@ -18,13 +18,13 @@ import java.util.function.Function;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 
-/** What has to be said above a draft, with what can be done about it. */
+/** The banner above the editor, which shows conflicts, warnings and errors with the actions that resolve them. */
 final class EditorBanner {
 
-    /** Characters of a value in a sentence: both values and the words fit into two lines. */
+    /** The maximum length of a quoted value, so that a message with two values fits on two lines. */
     private static final int BRIEF = 30;
 
-    /** Characters of which those are taken; more would only be blank. */
+    /** The number of characters scanned for the excerpt. More would matter only if they were mostly whitespace. */
     private static final int LOOKED_AT = 300;
 
     private final EditorViewModel model;
@@ -47,12 +47,11 @@ final class EditorBanner {
         this.sentences = sentences;
     }
 
-    /** What is put above the value. */
     Node pane() {
         return banner;
     }
 
-    /** Says what there is to say, or nothing. */
+    /** Shows the message for this state, or hides the banner if there is none. */
     void show(EditState state, EditorPages.Page page) {
         if (page instanceof EditorPages.Page.Merging merging) {
             showMerging(state, merging);
@@ -189,7 +188,7 @@ final class EditorBanner {
         return texts.get("banner.own.sentence", brief(now), way, brief(editing.base()));
     }
 
-    /** As much of a value as has room in a sentence, on one line. */
+    /** Returns a one-line excerpt of the value for use in a message. */
     private static String brief(KeyNode node) {
         Bytes bytes = node.value().orElse(Bytes.EMPTY);
         String value = ByteKind.summary(bytes).orElseGet(bytes::text);

@@ -12,7 +12,7 @@ import javafx.scene.control.Label;
 import javafx.scene.layout.HBox;
 import org.jspecify.annotations.Nullable;
 
-/** What is known of the value that is shown: size, stand-ins for lost bytes, and whether it is a draft. */
+/** Shows the value's size, its number of replacement characters, and whether it is a draft. */
 final class EditorFooter extends HBox {
 
     private final Texts texts;
@@ -20,7 +20,7 @@ final class EditorFooter extends HBox {
     private final Label replaced = Nodes.label("", "tag", "draft");
     private final Label draft = Nodes.label("", "tag", "draft");
 
-    /** What the labels say the size of; nothing yet. */
+    /** The value that was last measured; initially null. */
     private @Nullable Bytes counted;
 
     EditorFooter(Texts texts) {
@@ -42,7 +42,7 @@ final class EditorFooter extends HBox {
     private void count(Bytes value) {
         counted = value;
         ValueSize now = ValueSize.of(value);
-        // Binary data has no lines, and its decoded view has others.
+        // Binary data has no line count; the lines of its decoded view are not part of the value.
         long bytes = now.byteCount();
         size.setText(
                 value.isText()

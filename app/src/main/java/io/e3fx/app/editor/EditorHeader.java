@@ -20,7 +20,7 @@ import javafx.scene.control.Tooltip;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 
-/** The path of the key that is shown, and what can be done with it. */
+/** Shows the path of the current key and the editor's buttons. */
 final class EditorHeader extends HBox {
 
     private static final double NARROW = 600;
@@ -37,9 +37,9 @@ final class EditorHeader extends HBox {
     private Optional<Key> shownPath = Optional.empty();
 
     /**
-     * Of nothing.
+     * Creates an empty header.
      *
-     * @param begin begins to edit
+     * @param begin starts editing
      */
     EditorHeader(EditorViewModel model, EditorPages pages, EditorActions actions, Texts texts, Runnable begin) {
         this.model = model;
@@ -81,7 +81,7 @@ final class EditorHeader extends HBox {
                         delete);
     }
 
-    /** Where there is little room the path has it, and what is less often needed is a glyph. */
+    /** In a narrow header, reduces the less used buttons to icons to leave space for the path. */
     private void arrange(boolean isNarrow) {
         for (ButtonBase button : List.of(revert, compare)) {
             button.setContentDisplay(isNarrow ? ContentDisplay.GRAPHIC_ONLY : ContentDisplay.LEFT);

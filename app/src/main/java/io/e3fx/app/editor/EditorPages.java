@@ -16,26 +16,25 @@ import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 
 /**
- * What is shown of the key in the editor: its value, or a comparison, or a merge. Each key with a draft has its own, which
- * comes back with it. Confined to the FX thread.
+ * Tracks which page the editor shows: the value, a diff or a merge. The page is remembered for each key that has a
+ * draft. Confined to the FX thread.
  */
 final class EditorPages implements AutoCloseable {
 
-    /** What is shown. */
     sealed interface Page {
-        /** The value, to be read or typed into. */
+        /** The value, for viewing or editing. */
         record Value() implements Page {}
 
-        /** What the draft changes. */
+        /** The diff between the base and the draft. */
         record DraftChange() implements Page {}
 
-        /** What the server has instead of the draft. */
+        /** The diff between the draft and the server's current value. */
         record TheirChange() implements Page {}
 
         /**
-         * Both changes are put together.
+         * A merge of the draft with a concurrent change.
          *
-         * @param theirs what the server had when this began
+         * @param theirs the server's version when the merge began
          */
         record Merging(MergeViewModel merge, KeyNode theirs) implements Page {}
     }
@@ -48,7 +47,7 @@ final class EditorPages implements AutoCloseable {
     private final ReadOnlyObjectWrapper<Page> page = new ReadOnlyObjectWrapper<>(VALUE);
     private final Subscriptions subscriptions = new Subscriptions();
 
-    /** Follows the model; to be told before those that show its state. */
+    /** Subscribes to the model. Create this before the views subscribe, so that it is notified first. */
     EditorPages(EditorViewModel model, Background background) {
         this.model = model;
         this.background = background;
@@ -56,27 +55,24 @@ final class EditorPages implements AutoCloseable {
         subscriptions.add(model.draftKeysProperty().subscribe(this::forget));
     }
 
-    /** What is shown. */
     ReadOnlyObjectProperty<Page> pageProperty() {
         return page.getReadOnlyProperty();
     }
 
-    /** Shows what the draft changes, or the value again. */
+    /** Switches between the draft's diff and the value. */
     void toggleDraftChange() {
         set(page.get() instanceof Page.DraftChange ? VALUE : new Page.DraftChange());
     }
 
-    /** Shows what the server has instead of the draft. */
     void showTheirChange() {
         set(new Page.TheirChange());
     }
 
-    /** Shows the value. */
     void showValue() {
         set(VALUE);
     }
 
-    /** Begins to put mine and theirs together. */
+    /** Starts merging the draft with the server's current value. */
     void merge() {
         if (model.stateProperty().get() instanceof EditState.Editing editing
                 && editing.theirs() instanceof Theirs.Changed(KeyNode theirs)
@@ -98,7 +94,7 @@ final class EditorPages implements AutoCloseable {
         return new Page.Merging(new MergeViewModel(base, mine, value(theirs), left, background), theirs);
     }
 
-    /** What is put together is kept with the draft as it goes on, until it is used or given up. */
+    /** Stores the merge's progress with the draft until the merge is applied or cancelled. */
     private void keep(Key key) {
         if (pages.get(key) instanceof Page.Merging merging && !merging.theirs().isDirectory()) {
             merging.merge().stateProperty().subscribe(state -> {
@@ -110,7 +106,7 @@ final class EditorPages implements AutoCloseable {
         }
     }
 
-    /** A merge that was kept with the draft, also while the application did not run, goes on. */
+    /** Resumes a merge that was stored with the draft, possibly by an earlier run of the app. */
     private void resume(Key key, EditState state) {
         if (pages.containsKey(key)) {
             return;
@@ -130,7 +126,7 @@ final class EditorPages implements AutoCloseable {
                         }));
     }
 
-    /** Goes on with what came of the merge that is shown. */
+    /** Makes the result of the current merge the new draft. */
     void useMerged(String text) {
         if (page.get() instanceof Page.Merging merging) {
             showValue();
@@ -191,7 +187,7 @@ final class EditorPages implements AutoCloseable {
         };
     }
 
-    /** A page of a draft that was saved or given up means nothing any more. */
+    /** Drops the pages of drafts that were saved or discarded. */
     private void forget(Set<Key> drafts) {
         Optional<Key> shown = key();
         pages.entrySet().removeIf(entry -> {

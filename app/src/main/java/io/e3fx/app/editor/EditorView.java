@@ -26,7 +26,10 @@ import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.VBox;
 
-/** One key on the screen: read first, a draft when asked for, compared and merged with what others have made of it. */
+/**
+ * The editor for one key. It is read-only until the user starts a draft, which can be compared and merged with
+ * concurrent changes.
+ */
 public final class EditorView extends BorderPane implements AutoCloseable {
 
     private final EditorViewModel model;
@@ -46,7 +49,6 @@ public final class EditorView extends BorderPane implements AutoCloseable {
     private final EditorFooter footer;
     private final Subscriptions subscriptions = new Subscriptions();
 
-    /** Shows the model. */
     public EditorView(
             EditorViewModel model,
             EditorActions actions,
@@ -86,17 +88,16 @@ public final class EditorView extends BorderPane implements AutoCloseable {
         subscriptions.add(own.known().subscribe(_ -> tellWhose()));
     }
 
-    /** What shows the value, or the draft. */
     public ValuePane value() {
         return value;
     }
 
-    /** The value, while it is in sight. */
+    /** The value pane, if it is visible. */
     public Optional<ValuePane> shownValue() {
         return isInSight(value) ? Optional.of(value) : Optional.empty();
     }
 
-    /** Finds in what is in sight: the value, the lines of a comparison, or what comes of a merge. */
+    /** The finder of the visible page: the value, the diff or the merge result. */
     public Optional<Finder> shownFinder() {
         if (isInSight(comparison)) {
             return Optional.of(comparisonFinder);
@@ -108,7 +109,7 @@ public final class EditorView extends BorderPane implements AutoCloseable {
         return getScene() != null && node.equals(getCenter());
     }
 
-    /** Puts the focus on what is shown: the value, or what it is compared with. */
+    /** Focuses the visible page. */
     public void focus() {
         switch (pages.pageProperty().get()) {
             case Page.Value _ -> value.focus();
@@ -117,12 +118,12 @@ public final class EditorView extends BorderPane implements AutoCloseable {
         }
     }
 
-    /** Lets nobody begin to change or delete a key, or do so again. */
+    /** Disables or enables the Edit and Delete buttons. */
     public void setReadOnly(boolean isReadOnly) {
         header.setReadOnly(isReadOnly);
     }
 
-    /** Shows what the draft changes, or the value again. */
+    /** Switches between the draft's diff and the value. */
     public void toggleComparison() {
         if (model.stateProperty().get() instanceof EditState.Editing editing && editing.isChanged()) {
             pages.toggleDraftChange();
@@ -158,7 +159,9 @@ public final class EditorView extends BorderPane implements AutoCloseable {
         }
     }
 
-    /** Who has changed the key may be known only after it is told that it was changed. */
+    /**
+     * Updates the view, because a change may be identified as this app's own only after its watch event has arrived.
+     */
     private void tellWhose() {
         if (model.stateProperty().get() instanceof EditState.Editing editing
                 && !(editing.theirs() instanceof Theirs.Same)) {

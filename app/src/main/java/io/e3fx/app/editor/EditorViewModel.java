@@ -28,8 +28,8 @@ import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 
 /**
- * One key: reads it when it is chosen, lays aside what is open or typed while others are looked at, saves by
- * compare-and-swap on the mod revision that was read. Confined to the FX thread.
+ * Reads the selected key and saves it by compare-and-swap on the mod revision that was read. Retains the state of open
+ * keys and drafts while another key is selected. Confined to the FX thread.
  */
 public final class EditorViewModel {
 
@@ -42,7 +42,7 @@ public final class EditorViewModel {
     private final ReadOnlyObjectWrapper<EditState> state = new ReadOnlyObjectWrapper<>(EditState.initial());
     private final Map<Key, EditState> aside = new HashMap<>();
 
-    /** Of keys with a draft alone. */
+    /** Contains only keys that have a draft. */
     private final Map<Key, UnfinishedMerge> merges = new HashMap<>();
 
     private final ReadOnlyObjectWrapper<Map<Key, Draft>> drafts = new ReadOnlyObjectWrapper<>(Map.of());
@@ -59,15 +59,15 @@ public final class EditorViewModel {
     private boolean isHeld;
     private Predicate<Key> elsewhere = _ -> false;
 
-    /** An editor in which nothing is chosen, and that asks for directories too. */
+    /** Creates an editor with no selection that also reads directories from the server. */
     EditorViewModel(KeyAccess access, Background background, InstantSource clock) {
         this(access, background, clock, _ -> Optional.empty());
     }
 
     /**
-     * An editor in which nothing is chosen.
+     * Creates an editor with no selection.
      *
-     * @param knownDirectory the directory of a path, as far as it is known without asking
+     * @param knownDirectory looks up an already loaded directory, without a request
      */
     public EditorViewModel(
             KeyAccess access,
@@ -82,22 +82,20 @@ public final class EditorViewModel {
         state.subscribe(_ -> noteDrafts());
     }
 
-    /** What is typed and not saved, of all keys. */
     ReadOnlyObjectProperty<Map<Key, Draft>> draftsProperty() {
         return drafts.getReadOnlyProperty();
     }
 
-    /** The keys with something typed and not saved. */
     public ReadOnlyObjectProperty<Set<Key>> draftKeysProperty() {
         return draftKeys.getReadOnlyProperty();
     }
 
-    /** Keys of which a draft is elsewhere are not edited here. */
+    /** Blocks editing of keys that have a draft on another page. */
     void yieldTo(Predicate<Key> isElsewhere) {
         elsewhere = isElsewhere;
     }
 
-    /** Takes drafts of before; what is typed already is newer. */
+    /** Restores earlier drafts. A draft that this editor already has is newer and takes precedence. */
     void restore(Collection<Draft> before) {
         for (Draft draft : before) {
             Key key = draft.key();
@@ -146,12 +144,12 @@ public final class EditorViewModel {
                 .ifPresent(draft -> noted.put(draft.key(), draft));
     }
 
-    /** The merge of this key that was begun and is not used, if there is one. */
+    /** The key's unfinished merge, if any. */
     Optional<UnfinishedMerge> merge(Key key) {
         return Optional.ofNullable(merges.get(key));
     }
 
-    /** Keeps how far the merge of a key has come with its draft, or nothing of it any more. */
+    /** Stores the merge's progress with the key's draft, or clears it if {@code merge} is empty. */
     void keepMerge(Key key, Optional<UnfinishedMerge> merge) {
         if (!merge.equals(merge(key))) {
             merges.remove(key);
@@ -160,17 +158,15 @@ public final class EditorViewModel {
         }
     }
 
-    /** Where the editor stands. */
     public ReadOnlyObjectProperty<EditState> stateProperty() {
         return state.getReadOnlyProperty();
     }
 
-    /** The keys with something typed and not saved. */
     public Set<Key> draftKeys() {
         return draftKeys.get();
     }
 
-    /** Shows another key; a draft of the one before is kept, and comes back with it. */
+    /** Shows another key. The previous key's draft is retained until that key is selected again. */
     public void choose(Optional<Key> key) {
         if (key.equals(state.get().path())) {
             return;
@@ -182,14 +178,17 @@ public final class EditorViewModel {
         key.ifPresent(this::read);
     }
 
-    /** Tells which keys are open: what was read of them is shown at once when they are chosen again. */
+    /** Sets the open keys. Their values are cached and shown immediately when they are selected again. */
     public void keepOpen(Collection<Key> paths) {
         open = Set.copyOf(paths);
         aside.entrySet()
                 .removeIf(entry -> asideOf(entry.getKey(), entry.getValue()).isEmpty());
     }
 
-    /** What is kept of a state while another key is shown: a draft always, a value while its key is open. */
+    /**
+     * Returns the state to retain while another key is shown: always a draft, but a plain value only if its key is
+     * open.
+     */
     private Optional<EditState> asideOf(Key key, EditState left) {
         if (isDraft(left)) {
             return Optional.of(left);
@@ -201,7 +200,7 @@ public final class EditorViewModel {
         return state.typed().isPresent() && !(state instanceof EditState.Editing editing && !editing.isChanged());
     }
 
-    /** Shows values from these keys from now on. A draft is still compared with, and saved to, the cluster. */
+    /** Switches the source of displayed values. Drafts are still compared with, and saved to, the cluster. */
     public void readFrom(KeyAccess keys) {
         source = keys;
         aside.values().removeIf(laidAside -> !isDraft(laidAside));
@@ -211,7 +210,6 @@ public final class EditorViewModel {
         reload();
     }
 
-    /** Reads the key again. */
     public void reload() {
         state.get().path().ifPresent(this::read);
     }
@@ -227,7 +225,7 @@ public final class EditorViewModel {
         }
     }
 
-    /** Tells what the draft is now. Where typing was about to begin it does not, if it has begun elsewhere meanwhile. */
+    /** Updates the draft. The first edit is rejected if another page has started a draft of the key in the meantime. */
     public void type(Bytes draft) {
         boolean isBegun = draftKeys().stream().anyMatch(this::isShown);
         handleShown(
@@ -238,47 +236,46 @@ public final class EditorViewModel {
         return state.get().path().filter(elsewhere).isPresent();
     }
 
-    /** Gives the draft up. */
     public void revert() {
         handleShown(new Input.Revert());
     }
 
-    /** Gives the draft up for what the server has. */
+    /** Discards the draft in favour of the server's value. */
     public void takeTheirs() {
         handleShown(new Input.TakeTheirs());
     }
 
-    /** Keeps the draft; the next save replaces what the server has now. */
+    /** Keeps the draft; the next save overwrites the server's current value. */
     public void keepMine() {
         handleShown(new Input.KeepMine());
     }
 
-    /** Goes on with what mine and theirs gave together; the next save replaces theirs. */
+    /** Makes the merged value the draft; the next save overwrites {@code theirs}. */
     public void useMerged(Bytes draft, KeyNode theirs) {
         handleShown(new Input.Merged(draft, theirs));
     }
 
-    /** Saves nothing while what is typed stands for no value. */
+    /** Blocks saving while the typed text cannot be converted to a value. */
     void holdSaving(boolean isHeldNow) {
         isHeld = isHeldNow;
     }
 
-    /** Saves the draft if the key is still what was read. */
+    /** Saves the draft if the key has not changed since it was read. */
     public void save() {
         write(new Input.Save());
     }
 
-    /** Writes the draft although there was a warning. */
+    /** Saves the draft despite a warning. */
     public void saveAnyway() {
         write(new Input.SaveAnyway());
     }
 
-    /** Makes the key anew from the draft after someone else has removed it. */
+    /** Recreates a removed key from the draft. */
     public void createAgain() {
         write(new Input.CreateAgain());
     }
 
-    /** Sends what this input makes of a draft, once: a save that is under way is not sent again. */
+    /** Applies the input and sends the resulting save, unless one is already in flight. */
     private void write(Input input) {
         if (isHeld || !(state.get() instanceof EditState.Editing editing)) {
             return;
@@ -302,7 +299,7 @@ public final class EditorViewModel {
         }
     }
 
-    /** Why a save must not rely on this base's index; absent if the key has both its index and its value. Blocks. */
+    /** Checks that the key still has the base's revision and value, and returns the failure if not. Blocks. */
     private Optional<WriteResult> mismatch(KeyNode base) {
         return switch (access.read(base.key())) {
             case ReadResult.Found(KeyNode now, long _)
@@ -313,7 +310,7 @@ public final class EditorViewModel {
         };
     }
 
-    /** Takes what the watch told. */
+    /** Applies watch updates. */
     public void accept(List<WatchUpdate> updates) {
         for (WatchUpdate update : updates) {
             switch (update) {
@@ -341,7 +338,10 @@ public final class EditorViewModel {
         }
     }
 
-    /** A draft stays with its key while a v3 directory of the same name comes or goes; such an event has no previous node. */
+    /**
+     * Whether the event affects the key. A draft is unaffected when a v3 directory of the same name appears or
+     * disappears; such an event has no previous node.
+     */
     private boolean concerns(Event event, Key key) {
         Key changed = event.node().key();
         boolean isDraftOfName = draftKeys().contains(key) && key.bytes().equals(changed.bytes());
@@ -354,7 +354,9 @@ public final class EditorViewModel {
         return event.action().isRemoval() ? key.isAtOrBelow(changed) : key.equals(changed);
     }
 
-    /** Of a directory nothing is shown that the tree does not know: it is not asked for again, with all that is in it. */
+    /**
+     * Reads the key. A directory is taken from the tree if possible, because a request would fetch all its children.
+     */
     private void read(Key key) {
         Optional<KeyNode> known = knownDirectory.apply(key);
         boolean hasDraft = draftKeys().contains(key);
@@ -405,7 +407,7 @@ public final class EditorViewModel {
                         .time()));
     }
 
-    /** Lets it happen to the key, shown or laid aside; to any other key it means nothing. */
+    /** Applies the input to the key's displayed or retained state. Does nothing if the key has neither. */
     private void handle(Key key, Input input) {
         if (isShown(key)) {
             handleShown(input);
@@ -419,7 +421,7 @@ public final class EditorViewModel {
     private void handleShown(Input input) {
         state.set(state.get().next(input));
         if (state.get() instanceof EditState.Viewing(KeyNode node, var _) && !node.isDirectory()) {
-            // The draft has ended, and its key has become a directory meanwhile.
+            // The draft is finished, and its key may have become a directory in the meantime.
             knownDirectory.apply(node.key()).map(EditState.Viewing::new).ifPresent(state::set);
         }
     }

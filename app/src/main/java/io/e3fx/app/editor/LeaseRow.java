@@ -17,8 +17,8 @@ import java.util.function.LongConsumer;
 import javafx.scene.control.Hyperlink;
 
 /**
- * Names the lease that a key's time hangs on. No watch tells that a lease was renewed, so it is asked for again while it is
- * shown. Confined to the FX thread.
+ * Shows the lease that a key is attached to. Watches do not report renewals, so the lease is polled while it is shown.
+ * Confined to the FX thread.
  */
 final class LeaseRow extends PropertyLine {
 
@@ -36,10 +36,10 @@ final class LeaseRow extends PropertyLine {
     private Instant earliest = Instant.MIN;
 
     /**
-     * Shows nothing yet.
+     * Creates a hidden row.
      *
-     * @param open shows the lease of this ID
-     * @param read told what the lease of the key is now
+     * @param open shows the lease with the given ID
+     * @param read receives the lease after each poll
      */
     LeaseRow(
             ClusterLeases leases,
@@ -60,7 +60,7 @@ final class LeaseRow extends PropertyLine {
         Nodes.show(this, false);
     }
 
-    /** Shows the lease of this key; of none nothing. */
+    /** Shows the lease of this key, or hides the row if there is no key. */
     void show(Optional<KeyNode> newKey) {
         boolean isSameKey = newKey.map(KeyNode::key).equals(key.map(KeyNode::key));
         boolean isSameLease = newKey.map(KeyNode::lease).equals(key.map(KeyNode::lease));
@@ -73,7 +73,7 @@ final class LeaseRow extends PropertyLine {
         }
     }
 
-    /** Asks again when it is time to. */
+    /** Polls the lease if a poll is due. */
     void tick() {
         if (getScene() != null && key.isPresent() && !clock.instant().isBefore(next)) {
             Key asked = key.get().key();
@@ -87,7 +87,7 @@ final class LeaseRow extends PropertyLine {
         }
     }
 
-    /** A short time is looked at more often, so that it is not seen to end while somebody renews it. */
+    /** Polls a short lease more often, so that it does not appear to expire while it is being renewed. */
     private Duration interval(Lease answer) {
         Duration half = Duration.between(clock.instant(), answer.expiration()).dividedBy(2);
         return half.compareTo(INTERVAL) > 0

@@ -4,17 +4,17 @@ import io.e3fx.launcher.client.Key;
 import java.util.Optional;
 import javafx.beans.value.ObservableValue;
 
-/** Which changes of keys were made in this window. Confined to the FX thread. */
+/** Identifies the key changes that were made in this app. Confined to the FX thread. */
 public interface OwnChanges {
 
     /**
-     * How a change was made here, as words that end "You have set it…"; absent when it was not made here, as far as is
-     * known yet: the watch may tell of a change before its own answer is there.
+     * Describes how this app made a change, as a phrase that completes "You have set it…". Absent if the change is not
+     * yet known to be this app's: the watch event may arrive before the write's response.
      *
-     * @param key the key, which may have been removed with a directory above it
+     * @param key the key, which may have been removed along with a parent directory
      */
     Optional<String> way(Key key, long modRevision);
 
-    /** Changes whenever more is known. */
+    /** Changes whenever another change is recorded. */
     ObservableValue<?> known();
 }

@@ -6,7 +6,7 @@ import javafx.scene.control.Label;
 import javafx.scene.control.Labeled;
 import javafx.scene.layout.HBox;
 
-/** What is known of a key, behind its name. Where there is little room the name is broken: a part of a number is none. */
+/** A property's name and value. If space is short the name wraps, because a truncated number is useless. */
 class PropertyLine extends HBox {
 
     PropertyLine(String name, Labeled value) {

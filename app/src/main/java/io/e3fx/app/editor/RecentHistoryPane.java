@@ -23,10 +23,10 @@ import javafx.util.Subscription;
 /** The newest versions of the selected key. Reads only while it is on screen. Confined to the FX thread. */
 public final class RecentHistoryPane extends VBox implements AutoCloseable {
 
-    /** A key that is only passed with the arrow keys costs no request. */
+    /** Avoids a request for each key that the user passes with the arrow keys. */
     private static final Duration QUIET_AFTER_SELECTION = Duration.ofMillis(400);
 
-    /** Nor does one that is written all the time. */
+    /** Avoids a request for each write to a frequently updated key. */
     private static final Duration QUIET_AFTER_WRITE = Duration.ofSeconds(2);
 
     private static final int MAX_PREVIEW_CHARS = 200;
@@ -41,7 +41,7 @@ public final class RecentHistoryPane extends VBox implements AutoCloseable {
     private Optional<RecentVersions> shown = Optional.empty();
 
     /**
-     * Shows nothing yet.
+     * Creates an empty pane.
      *
      * @param showAll opens the whole history of the selected key
      */

@@ -39,7 +39,7 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 
-/** The time that a key or directory has left, counting down, and what can be done to it. */
+/** Counts down the TTL of a key or directory, with controls to change it. */
 public final class TtlPane extends VBox implements AutoCloseable {
 
     private static final DateTimeFormatter TODAY = DateTimeFormatter.ofPattern("HH:mm:ss");
@@ -69,7 +69,6 @@ public final class TtlPane extends VBox implements AutoCloseable {
     private Duration wholeTime = Duration.ZERO;
     private boolean isStored;
 
-    /** Shows nothing yet. */
     public TtlPane(TtlViewModel model, Texts texts, ProblemTexts sentences, InstantSource clock, Scheduler scheduler) {
         this.model = model;
         this.texts = texts;
@@ -132,10 +131,10 @@ public final class TtlPane extends VBox implements AutoCloseable {
     }
 
     /**
-     * Names the lease that a time hangs on, and follows it, where the API has leases. There the cluster keeps the value when
-     * a time is changed, and always tells the watchers.
+     * Shows and polls the key's lease, for APIs that have leases. With those, a TTL change preserves the value on the
+     * server and always notifies watchers.
      *
-     * @param open shows the lease of this ID
+     * @param open shows the lease with the given ID
      */
     public void showLeases(ClusterLeases leases, Background background, LongConsumer open) {
         LeaseRow row = new LeaseRow(leases, background, texts, clock, open, this::renewed);
@@ -163,7 +162,6 @@ public final class TtlPane extends VBox implements AutoCloseable {
         showOutcome(model.outcomeProperty().get());
     }
 
-    /** Shows the time of this key or directory. */
     void show(KeyNode node) {
         boolean isOther =
                 shown.filter(before -> before.key().equals(node.key())).isEmpty();

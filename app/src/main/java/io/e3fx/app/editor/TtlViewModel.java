@@ -15,28 +15,27 @@ import java.util.function.BiConsumer;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 
-/** How long the shown key or directory lives, and changing it. Confined to the FX thread. */
+/** Changes the TTL of the displayed key or directory. Confined to the FX thread. */
 public final class TtlViewModel {
 
-    /** Whether watchers are told of a new time. */
+    /** Whether watchers are notified of a TTL change. */
     public enum Notice {
         TELL,
-        /** {@code refresh=true}: the value stays with the cluster and no watcher wakes. */
+        /** {@code refresh=true}: the value is not resent and watchers are not notified. */
         QUIET
     }
 
-    /** How the last change went. Immutable. */
+    /** The outcome of the last change. Immutable. */
     public sealed interface Outcome {
-        /** Nothing was asked for, or it was done. */
+        /** No change was requested, or it succeeded. */
         record Fine() implements Outcome {}
 
-        /** It is under way. */
         record Waiting() implements Outcome {}
 
-        /** It was not done, or nobody knows. */
+        /** The change failed, or its outcome is unknown. */
         record Wrong(WriteResult result) implements Outcome {}
 
-        /** It would have destroyed bytes. */
+        /** The change was not sent because it would have corrupted binary data. */
         record LostBytes() implements Outcome {}
     }
 
@@ -50,10 +49,10 @@ public final class TtlViewModel {
     private Optional<Instant> expiration = Optional.empty();
 
     /**
-     * Nothing is shown.
+     * Creates a model with no key.
      *
-     * @param readAgain reads the shown key again, after it turned out to be another
-     * @param confirmDetach runs a change once the user has agreed that it detaches this key from its lease
+     * @param readAgain reloads the displayed key after an unsuccessful change
+     * @param confirmDetach runs a change once the user has agreed to detach the key from its lease
      */
     public TtlViewModel(
             KeyAccess access,
@@ -68,12 +67,10 @@ public final class TtlViewModel {
         this.readAgain = readAgain;
     }
 
-    /** How the last change went. */
     public ReadOnlyObjectProperty<Outcome> outcomeProperty() {
         return outcome.getReadOnlyProperty();
     }
 
-    /** What it is about from now on. */
     void show(KeyNode node) {
         boolean isOther =
                 shown.filter(before -> before.key().equals(node.key())).isEmpty();
@@ -99,22 +96,22 @@ public final class TtlViewModel {
         expiration = Optional.of(newExpiration);
     }
 
-    /** Gives it this time. */
+    /** Sets the TTL. */
     public void set(Duration time, Notice notice) {
         shown.ifPresent(node -> change(node, time, notice));
     }
 
-    /** Puts it on a lease that is there. */
+    /** Attaches the key to an existing lease. */
     public void putOn(long lease) {
         shown.filter(node -> node.lease() != lease).ifPresent(node -> send(TtlRequests.putOn(lease, node)));
     }
 
-    /** Gives it this much more than is left; does nothing to a permanent key. */
+    /** Adds to the remaining TTL; does nothing to a permanent key. */
     public void extend(Duration more, Notice notice) {
         expiration.ifPresent(end -> set(TtlRequests.extended(end, more, clock.instant()), notice));
     }
 
-    /** Lets it live for ever. */
+    /** Removes the TTL. */
     public void remove() {
         shown.ifPresent(node -> {
             if (TtlRequests.sendsLostBytes(node)) {

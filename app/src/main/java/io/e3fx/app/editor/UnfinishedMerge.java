@@ -5,10 +5,9 @@ import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.KeyNode;
 
 /**
- * A merge that has begun and is not used yet. Immutable.
+ * A merge that was started but not yet applied. Immutable.
  *
- * @param theirs what the server had when it began
- * @param progress how far it has come
+ * @param theirs the server's version when the merge began
  */
 record UnfinishedMerge(KeyNode theirs, MergeProgress progress) {
 

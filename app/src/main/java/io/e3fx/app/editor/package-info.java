@@ -1,4 +1,4 @@
-/** One key: the states of reading and editing it as a pure machine, its view-model and its view. */
+/** The key editor: a pure state machine for reading and editing, its view-model and its view. */
 @NullMarked
 package io.e3fx.app.editor;
 

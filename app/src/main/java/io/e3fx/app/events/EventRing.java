@@ -12,13 +12,13 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** The newest events of a key, or of a directory and all below it: each once, as many as may be kept. Not thread-safe. */
+/** A bounded buffer of the newest events of a key or subtree, without duplicates. Not thread-safe. */
 final class EventRing {
 
-    /** What a person may want to look back at. */
+    /** About as many events as a user would scroll through. */
     static final int MOST = 1_000;
 
-    /** Characters of all values together: what a desktop does not feel. */
+    /** The limit on the total size of all values; negligible on a desktop machine. */
     static final long MOST_CHARACTERS = 8L << 20;
 
     private record Id(long modRevision, Bytes key) {
@@ -33,12 +33,11 @@ final class EventRing {
     private long characters;
     private boolean isCut;
 
-    /** Keeps events of this place. */
     EventRing(Watch place) {
         this.place = place;
     }
 
-    /** Takes an event in; false if it is of another place. Of one that comes twice it is kept when it was seen. */
+    /** Adds an event, or returns false if it is out of scope. A duplicate preserves the time when it was first seen. */
     boolean add(SeenEvent seen) {
         if (!isOf(place, seen.event())) {
             return false;
@@ -56,7 +55,7 @@ final class EventRing {
         return true;
     }
 
-    /** Takes in what was before the window saw it, the newest first, as far back as there is room. */
+    /** Adds events from the cluster's history, newest first, until the buffer is full. */
     void addPast(List<Event> newestFirst) {
         for (Event event : newestFirst) {
             boolean isOfPlace = add(new SeenEvent(event, Optional.empty()));
@@ -66,24 +65,22 @@ final class EventRing {
         }
     }
 
-    /** The events, the newest first. */
     List<SeenEvent> newestFirst() {
         return List.copyOf(events.descendingMap().values());
     }
 
-    /** The oldest one that is kept. */
     Optional<SeenEvent> oldest() {
         return Optional.ofNullable(events.firstEntry()).map(Map.Entry::getValue);
     }
 
-    /** Whether older ones were let go. */
+    /** Whether older events were evicted. */
     boolean isCut() {
         return isCut;
     }
 
     /**
-     * Whether an event is one of this place. A directory that is removed takes with it what is in it; of that nothing more
-     * is told.
+     * Whether the event is in the watch's scope. That includes the removal of a parent directory, which produces no
+     * events for its contents.
      */
     static boolean isOf(Watch place, Event event) {
         Key key = event.node().key();

@@ -21,7 +21,7 @@ import io.e3fx.launcher.client.Watch;
 import java.util.List;
 import java.util.Optional;
 
-/** The pane of what anyone does to the keys of a cluster. Confined to the FX thread. */
+/** The Events pane, which lists the key changes made by any client. Confined to the FX thread. */
 public final class EventsTool implements EventsView.Actions, Tool {
 
     private static final String ID = "events";
@@ -29,10 +29,9 @@ public final class EventsTool implements EventsView.Actions, Tool {
     /** Opens the pane. */
     public static final AppCommand OPEN = new AppCommand(ID, Icon.LIVE, AppCommand.Place.PAST);
 
-    /** Tells a person when somebody else changes what is chosen, or does so no more. */
+    /** Toggles notifications about other clients' changes to the selected key or directory. */
     public static final AppCommand WATCH = new AppCommand("watch", Icon.BELL, AppCommand.Place.MARK).asToggle();
 
-    /** What the menu has of it. */
     public static final List<AppCommand> COMMANDS = List.of(OPEN, WATCH);
 
     private final Page page;
@@ -45,10 +44,10 @@ public final class EventsTool implements EventsView.Actions, Tool {
     private Runnable openPane = () -> {};
 
     /**
-     * For the cluster of this page.
+     * Creates the tool for the page's cluster.
      *
-     * @param changes what was changed through this window
-     * @param marked the keys and directories whose changes are told
+     * @param changes the changes made through this app
+     * @param marked the keys and directories whose changes trigger notifications
      */
     public EventsTool(Page page, ChangesViewModel changes, MarkedKeys marked) {
         this.marked = marked;
@@ -57,7 +56,8 @@ public final class EventsTool implements EventsView.Actions, Tool {
         PageContext context = page.context();
         model = new EventsViewModel(
                 cluster.keys().top(), cluster.session().past(), context.background(), context.clock());
-        // With the next pulse: the tree and the list of a storm of changes are not one long stall.
+        // Deferred to the next pulse, so that a burst of changes does not update the tree and the list in one long
+        // stall.
         cluster.onFeeds(updates -> context.background().mailbox().post(() -> model.accept(updates)));
         view = new EventsView(
                 model,
@@ -68,7 +68,7 @@ public final class EventsTool implements EventsView.Actions, Tool {
         watched = new WatchedKeysViewModel(
                 marked, this::isOfWindow, WatchedKeysViewModel.PAUSE, context.background(), context.clock());
         cluster.onFeeds(watched::accept);
-        // The answer to a write may come after the event that it made.
+        // A write's response may arrive after its watch event.
         subscriptions.add(changes.journalProperty().subscribe(_ -> {
             view.refresh();
             watched.tell();
@@ -114,7 +114,7 @@ public final class EventsTool implements EventsView.Actions, Tool {
                 : all;
     }
 
-    /** Lists the events of the place that is marked, with what the newest one made of the value. */
+    /** Lists the events of the watched path and shows the diff of the newest one. */
     private void open(Event newest) {
         watched.mark(newest).ifPresent(this::follow);
         openPane.run();
@@ -151,7 +151,9 @@ public final class EventsTool implements EventsView.Actions, Tool {
         }
     }
 
-    /** Another page may show the same keys, to another user say. */
+    /**
+     * Whether this app caused the event, on this page or on another with the same keys (as another user, for example).
+     */
     private boolean isOfWindow(Event event) {
         return isOwn(event)
                 || page.host().clusters().stream()

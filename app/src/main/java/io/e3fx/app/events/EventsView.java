@@ -39,28 +39,28 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.StackPane;
 
-/** What anyone does to keys, the newest on top, and what the chosen event made of the value. */
+/** Lists key events, newest first, and shows the diff of the selected one. */
 public final class EventsView extends BorderPane implements AutoCloseable {
 
-    /** What the pane asks of the page around it. */
+    /** Actions that the pane delegates to the enclosing page. */
     public interface Actions {
         /** Shows this key. */
         void open(Key path);
 
-        /** Lists the events of the key or directory that is chosen on the page. */
+        /** Lists the events of the key or directory that is selected on the page. */
         void followChosen();
 
-        /** Whether a person is told when somebody else changes what is at this path, or below. */
+        /** Whether the user is notified of other clients' changes at or below this path. */
         boolean isWatched(Key path);
 
-        /** Tells so from now on, or no more. */
+        /** Toggles notifications for this path. */
         void mark(Key path);
 
-        /** Whether this event was made through this window. */
+        /** Whether this app caused the event. */
         boolean isOwn(Event event);
     }
 
-    /** So the names of the columns are seen whole in a small window. */
+    /** Keeps the column headers fully visible in a small window. */
     private static final double LEAST_WIDTH = 100;
 
     private static final DateTimeFormatter TIME =
@@ -81,9 +81,9 @@ public final class EventsView extends BorderPane implements AutoCloseable {
     private final Subscriptions subscriptions = new Subscriptions();
 
     /**
-     * Shows the model while it is in a window.
+     * Creates a view that activates the model while it is in a scene.
      *
-     * @param comparison shows what an event made of a value; closed with this
+     * @param comparison shows an event's diff; closed with this view
      */
     public EventsView(
             EventsViewModel model, Texts texts, ProblemTexts sentences, Actions actions, ComparisonView comparison) {
@@ -109,18 +109,17 @@ public final class EventsView extends BorderPane implements AutoCloseable {
         subscriptions.add(table.getSelectionModel().selectedItemProperty().subscribe(_ -> showChosen()));
     }
 
-    /** Puts the focus on the list. */
     public void focus() {
         table.requestFocus();
     }
 
-    /** Chooses the newest event, which shows what it made of the value. */
+    /** Selects the newest event, which shows its diff. */
     public void showNewest() {
         table.requestFocus();
         table.getSelectionModel().clearAndSelect(0);
     }
 
-    /** Looks again at who has made the events, and whether they are told. */
+    /** Updates which events are marked as this app's own, and the state of the watch button. */
     public void refresh() {
         table.refresh();
         watch.setSelected(actions.isWatched(followed));
@@ -161,7 +160,7 @@ public final class EventsView extends BorderPane implements AutoCloseable {
         return bar;
     }
 
-    /** Says how far back the list goes. */
+    /** Builds the footer, which says how far back the list goes. */
     private void buildFooter(EventsViewModel model) {
         further.setId("events-further");
         further.setTooltip(new Tooltip(texts.get("past.further.cost")));
@@ -233,7 +232,7 @@ public final class EventsView extends BorderPane implements AutoCloseable {
         return Optional.ofNullable(table.getSelectionModel().getSelectedItem());
     }
 
-    /** The choice stays with its event while others come on top. */
+    /** Preserves the selected event as new ones are added at the top. */
     private void show(EventsViewModel.State state) {
         followed = state.place().key();
         watch.setSelected(actions.isWatched(followed));
@@ -279,7 +278,7 @@ public final class EventsView extends BorderPane implements AutoCloseable {
         }
     }
 
-    /** What has happened, with its glyph. */
+    /** Shows the kind of event with its icon. */
     private static final class KindCell extends TableCell<SeenEvent, String> {
         private final IconView glyph = new IconView(Icon.EDIT);
 

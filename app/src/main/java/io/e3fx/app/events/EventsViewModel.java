@@ -19,32 +19,30 @@ import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.beans.property.SimpleBooleanProperty;
 
 /**
- * What anyone does to a key, or to a directory and all below it: as the feed of the whole window tells it, and before that
- * as the cluster's history does, where it keeps one. Confined to the FX thread.
+ * The events of a key or subtree. Live events come from the app's shared watch; earlier ones come from the cluster's
+ * history, if it has one. Confined to the FX thread.
  */
 public final class EventsViewModel {
 
-    /** What is known from before the window saw it. Immutable. */
+    /** The state of the history from before the watch started. Immutable. */
     public sealed interface Past {
-        /** Nothing: the API does not tell it. Nothing that was seen since then is missing. */
+        /** The API provides no history. The list is complete from {@code seenSince} on. */
         record Untold(Instant seenSince) implements Past {}
 
-        /** It is being read. */
         record Reading() implements Past {}
 
-        /** The changes in these revisions. */
+        /** The history of these revisions has been read. */
         record Read(KeyHistory.Coverage coverage) implements Past {}
 
-        /** It could not be read. */
         record Failed(Problem problem) implements Past {}
     }
 
     /**
-     * What is shown. Immutable.
+     * The displayed events. Immutable.
      *
-     * @param place of which the events are
+     * @param place the key or subtree that they belong to
      * @param events newest first
-     * @param isCut whether older ones are left out: there were too many
+     * @param isCut whether older events were dropped because there were too many
      */
     public record State(Watch place, List<SeenEvent> events, boolean isCut, Past past) {}
 
@@ -61,14 +59,14 @@ public final class EventsViewModel {
     private Instant seenSince;
     private boolean isPastWanted = true;
 
-    /** At first no more revisions than the list has room for: in the root directory each one is an event. */
+    /** Initially the list's capacity, because at the root every revision yields an event. */
     private long maxRevisions = EventRing.MOST;
 
     /**
-     * Lists all events from now on.
+     * Starts collecting all events.
      *
-     * @param top the directory that the feed tells of
-     * @param history absent where the API tells none
+     * @param top the directory that the shared watch covers
+     * @param history absent if the API has no history
      */
     public EventsViewModel(Key top, Optional<PastKeys> history, Background background, InstantSource clock) {
         this.history = history;
@@ -84,22 +82,21 @@ public final class EventsViewModel {
         watched.subscribe(_ -> look());
     }
 
-    /** What is shown. */
     public ReadOnlyObjectProperty<State> stateProperty() {
         return state.getReadOnlyProperty();
     }
 
-    /** Whether what is shown stays as it is; what happens meanwhile is shown afterwards. */
+    /** Whether the list is frozen. Events that arrive in the meantime are shown on resume. */
     public BooleanProperty pausedProperty() {
         return paused;
     }
 
-    /** Whether somebody looks: while nobody does, no history is read and no list made. */
+    /** Whether the view is visible. While it is not, no history is read and no list is built. */
     public BooleanProperty watchedProperty() {
         return watched;
     }
 
-    /** Lists the events of this place. */
+    /** Lists the events of this key or subtree. */
     public void follow(Watch next) {
         place = next;
         listed = new EventRing(next);
@@ -119,7 +116,7 @@ public final class EventsViewModel {
         look();
     }
 
-    /** Takes what the watch tells. */
+    /** Applies watch updates. */
     public void accept(List<WatchUpdate> updates) {
         Instant now = clock.instant();
         boolean isOther = false;
@@ -148,7 +145,7 @@ public final class EventsViewModel {
         }
     }
 
-    /** Gives up what is being read. */
+    /** Cancels any history read in progress. */
     public void close() {
         reading.cancel();
     }
@@ -166,7 +163,7 @@ public final class EventsViewModel {
         return all.oldest().flatMap(SeenEvent::seenAt).orElse(seenSince);
     }
 
-    /** Reads the history only while somebody wants to see it: it may be long. */
+    /** Reads the history, which may be long, only while the view is visible. */
     private void look() {
         if (!watched.get() && past instanceof Past.Reading) {
             reading.cancel();

@@ -5,13 +5,13 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * Something that has happened to a key or directory. Immutable.
+ * An event of a key or directory. Immutable.
  *
- * @param seenAt when the window was told of it; absent when it is known from the cluster's history
+ * @param seenAt when the app received it; absent if it was read from the cluster's history
  */
 public record SeenEvent(Event event, Optional<Instant> seenAt) {
 
-    /** What has become of the key, in the words of a person. */
+    /** The kind of change, as presented to the user. */
     public enum Kind {
         CREATED,
         CHANGED,
@@ -19,7 +19,6 @@ public record SeenEvent(Event event, Optional<Instant> seenAt) {
         EXPIRED
     }
 
-    /** What has become of the key. */
     public Kind kind() {
         return switch (event.action()) {
             case CREATE -> Kind.CREATED;
@@ -30,8 +29,8 @@ public record SeenEvent(Event event, Optional<Instant> seenAt) {
     }
 
     /**
-     * Whether the cluster itself tells this. The v3 API has no directories, so the client adds that they come and go, and
-     * that a key takes the place of one.
+     * Whether the event comes from the cluster. The v3 API has no directories, so the client synthesizes events when
+     * one appears, disappears or is replaced by a key.
      */
     static boolean isOfCluster(Event event) {
         return event.node().isDirectory()

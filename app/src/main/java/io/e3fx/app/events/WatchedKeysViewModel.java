@@ -16,10 +16,13 @@ import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.util.Subscription;
 
-/** What others have done to marked keys and directories, until somebody has seen it. Confined to the FX thread. */
+/**
+ * Collects other clients' changes to watched keys and directories until the user has seen them. Confined to the FX
+ * thread.
+ */
 final class WatchedKeysViewModel implements AutoCloseable {
 
-    /** The answer to a write may come after the event that it made. And what comes meanwhile is told together. */
+    /** The notification delay. A write's response may arrive after its watch event; the delay also batches changes. */
     static final Duration PAUSE = Duration.ofSeconds(1);
 
     private final MarkedKeys marked;
@@ -33,10 +36,10 @@ final class WatchedKeysViewModel implements AutoCloseable {
     private boolean isWaiting;
 
     /**
-     * Knows of nothing yet.
+     * Creates an empty model.
      *
-     * @param isOwn whether a change was made through this window: that is not told
-     * @param pause between a change and telling it
+     * @param isOwn whether this app made a change; such changes are not reported
+     * @param pause the delay between a change and its notification
      */
     WatchedKeysViewModel(
             MarkedKeys marked,
@@ -51,12 +54,12 @@ final class WatchedKeysViewModel implements AutoCloseable {
         this.clock = clock;
     }
 
-    /** What nobody has seen, the newest first; no more than {@link EventRing#MOST}. */
+    /** The unseen events, newest first; at most {@link EventRing#MOST}. */
     ReadOnlyObjectProperty<List<SeenEvent>> unseenProperty() {
         return unseen.getReadOnlyProperty();
     }
 
-    /** Takes in what the watch tells. */
+    /** Applies watch updates. */
     void accept(List<WatchUpdate> updates) {
         if (marked.pathsProperty().get().isEmpty()) {
             return;
@@ -89,14 +92,14 @@ final class WatchedKeysViewModel implements AutoCloseable {
         }
     }
 
-    /** Where the event is: the mark that it is told for. */
+    /** Returns the watched path that covers the event. */
     Optional<Key> mark(Event event) {
         return marked.pathsProperty().get().stream()
                 .filter(path -> EventRing.isOf(Watch.subtree(path), event))
                 .findFirst();
     }
 
-    /** Looks again at whose changes they are, and tells those whose answer would have come by now. */
+    /** Drops this app's own changes, and publishes the remaining events that are older than the notification delay. */
     void tell() {
         Instant last = clock.instant().minus(pause);
         List<SeenEvent> others = events.newestFirst().stream()
@@ -112,7 +115,7 @@ final class WatchedKeysViewModel implements AutoCloseable {
         }
     }
 
-    /** Somebody has seen them all. */
+    /** Marks all events as seen. */
     void forget() {
         events = newRing();
         unseen.set(List.of());

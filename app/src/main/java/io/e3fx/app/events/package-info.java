@@ -1,4 +1,4 @@
-/** What anyone does to a key or directory, as it happens and from the cluster's history. */
+/** Events of keys and directories, both live and from the cluster's history. */
 @NullMarked
 package io.e3fx.app.events;
 

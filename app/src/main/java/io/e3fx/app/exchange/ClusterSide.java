@@ -16,7 +16,7 @@ import javafx.scene.control.ComboBox;
 import javafx.scene.control.TextField;
 import javafx.util.StringConverter;
 
-/** A directory of a cluster that is open in the window: another one, or the same. */
+/** Compares with a directory in any open cluster, including the current one. */
 final class ClusterSide implements ComparisonSide {
 
     private final ShownCluster here;
@@ -26,9 +26,9 @@ final class ClusterSide implements ComparisonSide {
     private final TextField directory = new TextField();
 
     /**
-     * Proposes another cluster if one is open.
+     * Preselects another cluster if one is open.
      *
-     * @param host has all that are open, this one too
+     * @param host provides all open clusters, including the current one
      */
     ClusterSide(ShownCluster here, PageHost host, Texts texts) {
         this.here = here;

@@ -7,30 +7,30 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import javafx.scene.Node;
 
-/** What keys are compared with, as a part of a dialog. Confined to the FX thread. */
+/** The part of the differences dialog that selects the source to compare with. Confined to the FX thread. */
 interface ComparisonSide {
 
-    /** Asks which it is; the first has the focus. */
+    /** Returns the input fields for the source. The first one gets the focus. */
     List<Node> fields();
 
-    /** Does this whenever something else is asked for. */
+    /** Registers an action to run whenever the input changes. */
     void onChange(Runnable action);
 
     /**
-     * What finds the differences; absent while it is not said what this is.
+     * Returns the task that computes the differences; absent until the user has specified the source.
      *
-     * @param directory here, as typed
+     * @param directory the destination directory, as typed
      */
     Optional<Callable<Result>> reading(DifferenceSurvey survey, String directory, Scope scope);
 
-    /** What taking it over into this directory is about. */
+    /** Returns the subject of the task that applies the differences to the given directory. */
     String subject(String directory);
 
-    /** Whether the keys are given, so that the dialog asks for nothing and shows the differences at once. */
+    /** Whether the source is predetermined, so that the dialog shows the differences without asking for input. */
     default boolean isFixed() {
         return false;
     }
 
-    /** The name of its texts. */
+    /** Returns the prefix of this source's resource bundle keys. */
     String name();
 }

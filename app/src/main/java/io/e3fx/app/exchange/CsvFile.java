@@ -19,9 +19,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Keys as a table for spreadsheets: a line with the columns' names, then one for each key. What a spreadsheet would take for
- * a formula has an apostrophe before it, which is taken off again. Bytes that are no text are in base64, and say so.
- * Stateless.
+ * Reads and writes keys as CSV: a header row, then one row per key. A cell that a spreadsheet would treat as a formula
+ * gets a leading apostrophe, which is removed on import. Binary values are base64-encoded and marked in the encoding
+ * column. Stateless.
  */
 final class CsvFile {
 
@@ -31,7 +31,7 @@ final class CsvFile {
     /** If the header row has a space after each separator, such a space is not part of a cell. */
     private static final List<String> SEPARATORS = List.of(", ", ",", "; ", ";", "\t");
 
-    /** What begins a formula; apostrophes before it may be ours. */
+    /** Matches a formula, including one that is already escaped with leading apostrophes. */
     private static final Pattern FORMULA =
             Pattern.compile("'*+[=+\\-@\\t\\r\uFF1D\uFF0B\uFF0D\uFF20].*", Pattern.DOTALL);
 
@@ -42,7 +42,7 @@ final class CsvFile {
 
     private CsvFile() {}
 
-    /** With a byte-order mark, without which spreadsheets take it for another code page. */
+    /** Starts with a byte-order mark, without which spreadsheets do not detect UTF-8. */
     static void write(Iterable<FileEntry> entries, Writer out) throws IOException {
         out.append(BYTE_ORDER_MARK).append("key,value,ttl,encoding\n");
         for (FileEntry entry : entries) {
@@ -71,7 +71,9 @@ final class CsvFile {
         return cell.startsWith("'") && FORMULA.matcher(cell).matches() ? cell.substring(1) : cell;
     }
 
-    /** Reads a table in which a line has at least the names {@code key} and {@code value}; what is above it is no key. */
+    /**
+     * Reads a table whose header has at least the columns {@code key} and {@code value}. Ignores rows above the header.
+     */
     static FileContents read(String text) throws UnfitFileException {
         List<Row> rows = rows(text, separator(text).orElseThrow(() -> new UnfitFileException(Fault.NO_COLUMNS)));
         for (int i = 0; i < rows.size(); i++) {
@@ -147,18 +149,18 @@ final class CsvFile {
             return Optional.empty();
         }
         try {
-            // Spreadsheets write 60 as 60.0 or 6E+01, too.
+            // Spreadsheets may write 60 as 60.0 or 6E+01.
             long seconds = new BigDecimal(cell).longValueExact();
             if (seconds > 0 && seconds <= MAX_TTL_SECONDS) {
                 return Optional.of(Duration.ofSeconds(seconds));
             }
         } catch (ArithmeticException | NumberFormatException _) {
-            // It is told below.
+            // Reported below.
         }
         throw new UnfitFileException(Fault.TIME, row.line(), cell);
     }
 
-    /** One line of the table, which may be several of the text. */
+    /** A table row, which may span several lines of text. */
     private record Row(int line, List<String> cells, List<Integer> quotedColumns) {
         String cell(int column) {
             return column >= 0 && column < cells.size() ? cells.get(column) : "";

@@ -16,10 +16,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Makes keys here what they are elsewhere, while they are what was shown. Immutable.
+ * Applies selected differences, provided that the keys have not changed since the preview. Immutable.
  *
- * @param plan what is made or replaced
- * @param removed what goes, after all that is made
+ * @param plan the keys to create or replace
+ * @param removed the keys to delete after the plan has been applied
  */
 public record DifferenceRun(TransferPlan plan, List<KeyNode> removed) {
 
@@ -27,12 +27,11 @@ public record DifferenceRun(TransferPlan plan, List<KeyNode> removed) {
         removed = List.copyOf(removed);
     }
 
-    /** What it does if nobody has changed the keys. */
+    /** Returns the effects of the run, assuming no conflicts. */
     public KeyTally tally() {
         return plan.tally(OnExisting.OVERWRITE).and(KeyTally.of(KeyTally.Effect.DELETE, removed.size()));
     }
 
-    /** The same as work for a task. */
     public Job job(KeyAccess keys, OperationLimits limits, InstantSource clock) {
         return monitor -> {
             TaskReport made = new TransferRun(keys, plan, OnExisting.OVERWRITE, limits, clock).run(monitor);

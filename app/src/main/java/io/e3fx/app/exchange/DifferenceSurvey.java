@@ -24,33 +24,30 @@ import java.util.function.IntConsumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/** Finds what a directory here would have to become to be as a file, or as a directory elsewhere. Immutable. */
+/** Computes the changes that would make a directory match a file or another directory. Never writes. Immutable. */
 public final class DifferenceSurvey {
 
-    /** What looking gave. Immutable. */
     public sealed interface Result {
-        /** All was read. */
         record Found(Differences differences) implements Result {}
 
-        /** The file is no file with keys; the fault names a text, which the facts fill. */
+        /** The file cannot be imported. Holds the name of the error message and its arguments. */
         record Unfit(String fault, List<Object> facts) implements Result {}
 
-        /** It is more than one plan may hold. */
+        /** The keys exceed the limits of a plan. */
         record TooLarge(int nodesSoFar) implements Result {}
 
-        /** There is nothing of that name. */
+        /** The key or directory does not exist. */
         record Missing(Key key) implements Result {}
 
         /** A cluster could not be read. */
         record Failed(Problem problem) implements Result {}
 
-        /** It was told to end. */
         record Cancelled() implements Result {}
     }
 
-    /** Whether keys are looked for that are here alone. */
+    /** Whether the comparison includes keys that exist only at the destination. */
     public enum Scope {
-        /** Only what is there is looked at here. */
+        /** Compares only the keys that exist at the source. */
         THERE,
         BOTH
     }
@@ -60,7 +57,6 @@ public final class DifferenceSurvey {
     private final OperationLimits limits;
     private final InstantSource clock;
 
-    /** Looks at these keys, and writes none. */
     public DifferenceSurvey(KeyAccess keys, ClusterAccess access, OperationLimits limits, InstantSource clock) {
         this.keys = keys;
         this.naming = KeyNaming.of(access);
@@ -69,9 +65,9 @@ public final class DifferenceSurvey {
     }
 
     /**
-     * Reads a file or a folder of files, then what is here.
+     * Compares a file or a folder of files with the cluster.
      *
-     * @param directory where the keys would be, as a person calls it; a file of etcdctl has whole keys, which are moved there
+     * @param directory the destination, as typed. An etcdctl file has absolute keys, which are moved into the directory
      *     unless all of them are already in it
      */
     public Result ofFile(Path file, String directory, Scope scope, BooleanSupplier isCancelled) {
@@ -95,7 +91,7 @@ public final class DifferenceSurvey {
                 isCancelled);
     }
 
-    /** Reads a directory elsewhere, then what is here. */
+    /** Compares a source directory with its destination in this cluster. */
     public Result ofDirectory(
             KeyAccess there,
             Transfer.Kind kind,
@@ -123,7 +119,7 @@ public final class DifferenceSurvey {
         return !key.bytes().equals(directory.bytes()) && (key.isHidden() || isHiddenBelow(directory, key.parent()));
     }
 
-    /** Reads these keys and directories of a snapshot, then what is here under the same names. */
+    /** Compares keys and directories of a snapshot with the same paths in this cluster. */
     public Result ofSnapshot(KeyAccess snapshot, List<Key> paths, BooleanSupplier isCancelled) {
         Transfer transfer = new Transfer(
                 Transfer.Kind.FROM_SNAPSHOT,
@@ -133,7 +129,7 @@ public final class DifferenceSurvey {
                 plan -> new Result.Found(new Differences(plan, Losses.NONE)));
     }
 
-    /** {@code mayOmit} says of a key here whether the source may have it without showing it. */
+    /** {@code mayOmit} tests whether a destination key may exist at the source although it was not listed. */
     private Result planned(
             Transfer.Kind kind,
             Transfer.Route route,

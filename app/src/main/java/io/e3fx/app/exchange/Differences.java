@@ -12,12 +12,12 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * What a plan would change here, and what is here alone. Immutable.
+ * The differences between a source and a destination. Immutable.
  *
- * @param plan makes here what is elsewhere
- * @param onlyHere keys that are not there; none when that was not asked
- * @param uncertain keys that were not found there, but may be in a part that was not read
- * @param losses what of a file can not come here
+ * @param plan copies the source to the destination
+ * @param onlyHere keys that exist only at the destination; empty unless requested
+ * @param uncertain keys that were not found at the source, but may be in a part that was not read
+ * @param losses the parts of a file that cannot be imported
  */
 public record Differences(TransferPlan plan, List<KeyNode> onlyHere, List<KeyNode> uncertain, Losses losses) {
     public Differences {
@@ -25,12 +25,12 @@ public record Differences(TransferPlan plan, List<KeyNode> onlyHere, List<KeyNod
         uncertain = List.copyOf(uncertain);
     }
 
-    /** Differences that do not cover the keys which exist only here. */
+    /** Creates differences that omit the keys that exist only at the destination. */
     Differences(TransferPlan plan, Losses losses) {
         this(plan, List.of(), List.of(), losses);
     }
 
-    /** Each key, by its name. */
+    /** Returns one difference per key, sorted by key. */
     public List<KeyDifference> list() {
         Stream<KeyDifference> planned = plan.items().stream()
                 .filter(item -> !item.source().isDirectory())
@@ -62,7 +62,7 @@ public record Differences(TransferPlan plan, List<KeyNode> onlyHere, List<KeyNod
                 item.target(), kind, kind == Kind.SAME ? wanted : item.existing(), wanted, item.obstacle());
     }
 
-    /** The work that makes an end to the differences of these keys. */
+    /** Returns a run that applies the differences of the given keys. */
     public DifferenceRun taking(Set<Key> keys) {
         return new DifferenceRun(
                 plan.only(keys),

@@ -26,7 +26,7 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 
-/** Asks what keys here shall be compared with, shows the differences, and makes an end to those that are chosen. */
+/** Asks for a source to compare with, shows the differences, and applies the selected ones. */
 final class DifferencesDialog extends RequestDialog {
 
     private final ComparisonSide side;
@@ -42,10 +42,10 @@ final class DifferencesDialog extends RequestDialog {
     private final Subscriptions subscriptions = new Subscriptions();
 
     /**
-     * Asks.
+     * Creates the dialog.
      *
-     * @param scope what is looked for unless a person wants otherwise
-     * @param start told what it is about, and what to do
+     * @param scope the initial scope, which the user can change
+     * @param start receives the task's subject and the changes to apply
      */
     DifferencesDialog(
             Page page,

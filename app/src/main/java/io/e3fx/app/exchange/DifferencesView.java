@@ -29,7 +29,7 @@ import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.VBox;
 
-/** The differences as a table with both values side by side, and the lines that differ in the chosen one. */
+/** Shows the differences in a table with both values side by side, and a line diff of the selected row. */
 public final class DifferencesView extends VBox implements AutoCloseable {
 
     private static final double ROW_HEIGHT = 28;
@@ -45,9 +45,9 @@ public final class DifferencesView extends VBox implements AutoCloseable {
     private final Subscriptions subscriptions = new Subscriptions();
 
     /**
-     * Shows the model.
+     * Creates the view.
      *
-     * @param comparison shows the lines that differ; closed with this
+     * @param comparison shows the line diff; closed with this view
      */
     public DifferencesView(DifferencesViewModel model, Texts texts, ComparisonView comparison) {
         this.model = model;
@@ -72,7 +72,7 @@ public final class DifferencesView extends VBox implements AutoCloseable {
         model.close();
     }
 
-    /** Only compares: no difference can be selected. */
+    /** Hides the check boxes, for a read-only comparison. */
     void hideSelection() {
         isSelectable = false;
     }
@@ -161,7 +161,7 @@ public final class DifferencesView extends VBox implements AutoCloseable {
                         .collect(Collectors.joining(texts.get("differences.counts.between"))));
     }
 
-    /** How many stand so, with the reason of the first one that can not be made. */
+    /** Describes the number of differences of a kind. For blocked keys, includes the reason for the first one. */
     private String count(State.Found found, Kind kind) {
         return texts.get(
                 "differences.count." + kind,
@@ -185,7 +185,7 @@ public final class DifferencesView extends VBox implements AutoCloseable {
         return node.flatMap(KeyNode::value).orElse(Bytes.EMPTY);
     }
 
-    /** How both sides stand, and whether that shall have an end. */
+    /** Shows the kind of difference, with a check box if it can be applied. */
     private final class KindCell extends TableCell<Row, String> {
         private final CheckBox box = new CheckBox();
         private Optional<Row> shown = Optional.empty();

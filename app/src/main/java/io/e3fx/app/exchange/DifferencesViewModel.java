@@ -14,24 +14,22 @@ import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.beans.property.SimpleBooleanProperty;
 
-/** Differences, and which of them shall have an end. Confined to the FX thread. */
+/** Holds the differences and the user's selection of those to apply. Confined to the FX thread. */
 public final class DifferencesViewModel implements AutoCloseable {
 
-    /** How far it is. */
     public sealed interface State {
-        /** Nothing was asked yet, or something else is wanted now. */
+        /** No comparison has run yet, or its input has changed. */
         record Nothing() implements State {}
 
-        /** Both sides are read. */
+        /** Both sides are being read. */
         record Reading() implements State {}
 
         /**
-         * Both were read.
+         * The comparison is complete.
          *
-         * @param rows what can be done something about first
+         * @param rows the differences, applicable ones first
          */
         record Found(Differences differences, List<Row> rows) implements State {
-            /** How many stand so. */
             public int count(Kind kind) {
                 return (int) rows.stream()
                         .filter(row -> row.difference().kind() == kind)
@@ -39,14 +37,14 @@ public final class DifferencesViewModel implements AutoCloseable {
             }
         }
 
-        /** One of them could not be read. */
+        /** The source or the destination could not be read. */
         record Refused(DifferenceSurvey.Result why) implements State {}
     }
 
     /**
-     * One difference.
+     * A row of the table.
      *
-     * @param chosen whether it shall have an end
+     * @param chosen whether to apply the difference
      */
     public record Row(KeyDifference difference, BooleanProperty chosen) {}
 
@@ -54,35 +52,33 @@ public final class DifferencesViewModel implements AutoCloseable {
     private final ReadOnlyObjectWrapper<State> state = new ReadOnlyObjectWrapper<>(new State.Nothing());
     private final ReadOnlyObjectWrapper<KeyTally> selected = new ReadOnlyObjectWrapper<>(KeyTally.NONE);
 
-    /** Shows nothing yet. */
     public DifferencesViewModel(Background background) {
         work = new Latest(background);
     }
 
-    /** How far it is. */
     public ReadOnlyObjectProperty<State> stateProperty() {
         return state.getReadOnlyProperty();
     }
 
-    /** What applying the selected differences does. */
+    /** The effects of applying the selected differences. */
     public ReadOnlyObjectProperty<KeyTally> selectedProperty() {
         return selected.getReadOnlyProperty();
     }
 
-    /** Reads both sides; what was asked before is given up. */
+    /** Starts a comparison and cancels the previous one. */
     public void look(Callable<DifferenceSurvey.Result> survey) {
         state.set(new State.Reading());
         work.run(survey, this::show);
     }
 
-    /** Forgets them: something else is wanted now. */
+    /** Discards the differences and cancels any running comparison. */
     public void forget() {
         work.cancel();
         state.set(new State.Nothing());
         selected.set(KeyTally.NONE);
     }
 
-    /** What is new or changed is chosen; what is here alone goes only when a person wants that. */
+    /** Preselects new and changed keys. The user must select deletions explicitly. */
     private void show(DifferenceSurvey.Result result) {
         if (!(result instanceof DifferenceSurvey.Result.Found(Differences differences))) {
             state.set(new State.Refused(result));
@@ -109,7 +105,7 @@ public final class DifferencesViewModel implements AutoCloseable {
         selected.set(selected.get().and(KeyTally.of(effect, change)));
     }
 
-    /** Chooses all that can be done something about, or none. */
+    /** Selects or deselects all applicable differences. */
     public void chooseAll(boolean isChosen) {
         if (state.get() instanceof State.Found(var _, var rows)) {
             rows.stream()
@@ -118,7 +114,7 @@ public final class DifferencesViewModel implements AutoCloseable {
         }
     }
 
-    /** The work that makes an end to what is chosen; absent when nothing is. */
+    /** Returns a run that applies the selected differences; absent if none are selected. */
     public Optional<DifferenceRun> run() {
         return state.get() instanceof State.Found(Differences differences, var rows)
                         && !selected.get().equals(KeyTally.NONE)

@@ -8,7 +8,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Gathers what a file has, and refuses a name that is there twice and more than the limits allow. Confined to one thread. */
+/** Collects the entries of a file, rejecting duplicate names and entries beyond the limit. Confined to one thread. */
 final class EntryCollector {
 
     private final List<FileEntry> entries = new ArrayList<>();

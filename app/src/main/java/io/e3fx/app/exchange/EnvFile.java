@@ -8,8 +8,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Keys as variables of a {@code .env} file, which a shell can read, too. What a shell would act on is in single quotes, and
- * only what has one itself in double quotes with backslashes. Stateless.
+ * Reads and writes keys as variables in a shell-compatible {@code .env} file. Values with shell metacharacters are
+ * single-quoted; values that contain a single quote are double-quoted and escaped instead. Stateless.
  */
 final class EnvFile {
 
@@ -26,7 +26,7 @@ final class EnvFile {
 
     private EnvFile() {}
 
-    /** The name as one of a variable: what it can not have becomes an underscore. */
+    /** Converts a key name to a variable name, replacing invalid characters with underscores. */
     static String variable(String name) {
         return NOT_VARIABLE.matcher(name).replaceAll("_");
     }
@@ -89,7 +89,7 @@ final class EnvFile {
         return end;
     }
 
-    /** Where the text ends that is quoted from here on. */
+    /** Returns the index of the quote that closes the one at {@code open}. */
     private static int close(String lines, int open, int line) throws UnfitFileException {
         char quote = lines.charAt(open);
         for (int i = open + 1; i < lines.length(); i++) {

@@ -18,30 +18,21 @@ import io.e3fx.icons.Icon;
 import io.e3fx.launcher.client.Key;
 import java.util.List;
 
-/** Keys of a cluster into files, from files, and compared with those of other clusters. Confined to the FX thread. */
+/** Provides export, import and directory comparison for one cluster. Confined to the FX thread. */
 public final class ExchangeTool implements Tool {
 
-    /** Writes what is chosen into a file. */
     public static final AppCommand EXPORT = new AppCommand("export", Icon.SAVE, AppCommand.Place.KEYS);
 
-    /** Makes keys of a file. */
     public static final AppCommand IMPORT = new AppCommand("import", AppCommand.Place.KEYS);
 
     /** Compares a directory with another one. */
     public static final AppCommand COMPARE = new AppCommand("compareWith", AppCommand.Place.KEYS);
 
-    /** What the menu has of it. */
     public static final List<AppCommand> COMMANDS = List.of(EXPORT, IMPORT, COMPARE);
 
     private final Page page;
     private final OperationCommands operations;
 
-    /**
-     * For the cluster of this page.
-     *
-     * @param changes what is done can be taken back there
-     * @param tasks work on many keys is one of them
-     */
     public ExchangeTool(Page page, ChangesViewModel changes, TasksViewModel tasks) {
         this.page = page;
         operations = new OperationCommands(page, changes, tasks);
@@ -57,7 +48,7 @@ public final class ExchangeTool implements Tool {
     /**
      * Previews and restores keys of a snapshot in this cluster.
      *
-     * @param paths keys and directories of the snapshot; none for all
+     * @param paths the keys and directories to restore; empty for the whole snapshot
      */
     public void restore(ShownCluster snapshot, List<Key> paths) {
         ClusterAccess here = page.cluster().session().access();

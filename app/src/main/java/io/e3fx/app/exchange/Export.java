@@ -20,9 +20,9 @@ import java.util.function.IntConsumer;
 import tools.jackson.core.exc.JacksonIOException;
 
 /**
- * Keys that fit a format, ready to be written. Thread-safe.
+ * Keys that have been adapted to a format and are ready to be written. Thread-safe.
  *
- * @param entries in the order of the file
+ * @param entries the entries in output order
  */
 record Export(FileFormat format, char separator, Spool entries, int keyCount, Losses losses) implements AutoCloseable {
 
@@ -86,7 +86,7 @@ record Export(FileFormat format, char separator, Spool entries, int keyCount, Lo
         }
     }
 
-    /** Writes the text of the file, or of a folder the names, and ends it early once it is enough. */
+    /** Writes the file's text, or the file names for a folder. Stops early once {@code isEnough} returns true. */
     void write(Writer out, BooleanSupplier isEnough, IntConsumer progress) throws IOException {
         Iterable<FileEntry> some = until(isEnough, progress);
         switch (format) {

@@ -25,7 +25,7 @@ import javafx.scene.control.Label;
 import javafx.scene.control.TextArea;
 import javafx.util.StringConverter;
 
-/** Asks what keys shall be written as and where to; shows what that looks like and what does not go along. */
+/** Asks for the format and destination of an export, and shows a preview and any data that would be lost. */
 final class ExportDialog extends RequestDialog {
 
     private final ExportViewModel model;
@@ -41,7 +41,7 @@ final class ExportDialog extends RequestDialog {
     private final Subscriptions subscriptions = new Subscriptions();
     private Optional<Path> replaced = Optional.empty();
 
-    /** Reads these keys and directories, of which none is in another. */
+    /** Starts reading the given keys and directories, which must not overlap. */
     ExportDialog(PageHost host, ExportViewModel model, List<Key> paths, PageContext context) {
         super(
                 host.window(),

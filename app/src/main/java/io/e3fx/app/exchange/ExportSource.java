@@ -38,10 +38,10 @@ final class ExportSource implements SelectionReader.Sink, AutoCloseable {
     private boolean haveLeadingSeparator = true;
 
     /**
-     * An empty source.
+     * Creates an empty source.
      *
-     * @param selection keys and directories in the order in which they are read; none is in another
-     * @param arrivesInKeyOrder false if the keys already arrive in the order of a file
+     * @param selection non-overlapping keys and directories, in the order in which they are read
+     * @param arrivesInKeyOrder false if the keys already arrive in output order
      * @param progress receives the number of keys so far
      */
     ExportSource(List<Key> selection, char separator, boolean arrivesInKeyOrder, IntConsumer progress) {
@@ -111,15 +111,15 @@ final class ExportSource implements SelectionReader.Sink, AutoCloseable {
         losses = new Losses.Collector(markedLosses);
     }
 
-    /** What no format can represent. */
+    /** Returns the losses that apply to every format. */
     Losses losses() {
         return losses.losses();
     }
 
     /**
-     * Passes on the entries in the order of a file.
+     * Visits the entries in output order.
      *
-     * @param unnamed receives the keys that have no name in the exported directory
+     * @param unnamed receives the keys that have no name relative to the exported directory
      */
     void forEach(Naming naming, Consumer<FileEntry> named, Consumer<Bytes> unnamed) {
         Bytes prefix = naming == Naming.WHOLE ? Bytes.EMPTY : prefix();

@@ -26,9 +26,7 @@ import javafx.beans.property.SimpleObjectProperty;
 /** Reads keys once, previews them in a format, and writes them. Closing cancels. Confined to the FX thread. */
 public final class ExportViewModel implements AutoCloseable {
 
-    /** How far the export is. */
     public sealed interface State {
-        /** So many keys were read so far. */
         record Reading(int keyCount) implements State {}
 
         /** The keys are being checked against the format. */
@@ -41,14 +39,13 @@ public final class ExportViewModel implements AutoCloseable {
         record DiskFailed(String details) implements State {}
 
         /**
-         * The keys can be written.
+         * The keys are ready to be written.
          *
-         * @param revision at which they were read; absent for the v2 API
-         * @param beginning of the file
+         * @param revision the revision at which they were read; absent for the v2 API
+         * @param beginning a preview of the start of the file
          */
         record Ready(int keyCount, OptionalLong revision, Losses losses, String beginning) implements State {}
 
-        /** So many of the keys were written so far. */
         record Writing(int writtenCount, int keyCount) implements State {}
     }
 
@@ -57,7 +54,7 @@ public final class ExportViewModel implements AutoCloseable {
         /** The file or folder is complete. */
         record Done(Path place) implements Written {}
 
-        /** Something of that name exists and was left unchanged. */
+        /** The target already exists and was left unchanged. */
         record Exists(String place) implements Written {}
 
         /** An I/O error; the target is unchanged. */
@@ -78,7 +75,6 @@ public final class ExportViewModel implements AutoCloseable {
     private boolean isRead;
     private boolean isFormatSelected;
 
-    /** Reads nothing yet. */
     public ExportViewModel(SelectionReader keys, char separator, Background background) {
         this.keys = keys;
         this.separator = separator;
@@ -92,17 +88,16 @@ public final class ExportViewModel implements AutoCloseable {
         });
     }
 
-    /** The format to write. Until the user selects one, reading sets it to one that keeps every key. */
+    /** The output format. Defaults to a format that can represent every key that was read. */
     public ObjectProperty<FileFormat> formatProperty() {
         return format;
     }
 
-    /** How far the export is. */
     public ReadOnlyObjectProperty<State> stateProperty() {
         return state.getReadOnlyProperty();
     }
 
-    /** Reads these keys, and directories with all keys below them; none is in another. */
+    /** Reads the given keys and directories recursively. They must not overlap. */
     public void read(List<Key> selection) {
         close();
         state.set(new State.Reading(0));
@@ -201,7 +196,7 @@ public final class ExportViewModel implements AutoCloseable {
         return String.valueOf(Objects.requireNonNullElse(cause, failure).getMessage());
     }
 
-    /** Updates the state for as long as it is of the same kind. */
+    /** Returns a progress callback whose updates are ignored once the export has moved to another phase. */
     private IntConsumer progress(IntFunction<State> at) {
         return count -> {
             if (count % KEYS_PER_PROGRESS_UPDATE == 0) {

@@ -3,19 +3,18 @@ package io.e3fx.app.exchange;
 import java.util.List;
 
 /**
- * Keys that a file has, or shall have. Immutable.
+ * The keys in a file. Immutable.
  *
- * @param entries in their order
- * @param naming whether they are called as in the cluster, or as in a directory of it
- * @param losses what else there was
+ * @param entries the keys in file order
+ * @param naming whether names are absolute or relative to a directory
+ * @param losses content that could not be represented as entries
  */
 record FileContents(List<FileEntry> entries, Naming naming, Losses losses) {
 
-    /** What names are. */
     enum Naming {
-        /** Those in a directory. */
+        /** Names are relative to a directory. */
         RELATIVE,
-        /** The whole keys. */
+        /** Names are absolute keys. */
         WHOLE
     }
 

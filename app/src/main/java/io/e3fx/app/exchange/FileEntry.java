@@ -5,20 +5,19 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * A key as a file has it. Immutable.
+ * A key as stored in a file. Immutable.
  *
- * @param name what it is called in the directory that was exported; directories in it are separated as in the cluster
- * @param value the value
- * @param ttl how long it lives; absent when it stays
+ * @param name the path relative to the exported directory, using the cluster's separator
+ * @param ttl absent if the key does not expire
  */
 record FileEntry(Bytes name, Bytes value, Optional<Duration> ttl) {
 
-    /** One that stays. */
+    /** Creates an entry without a TTL. */
     FileEntry(Bytes name, Bytes value) {
         this(name, value, Optional.empty());
     }
 
-    /** One without a TTL, from a text file. */
+    /** Creates a text entry without a TTL. */
     FileEntry(String name, String value) {
         this(Bytes.of(name), Bytes.of(value));
     }

@@ -1,16 +1,16 @@
 package io.e3fx.app.exchange;
 
-/** What keys can be written as. */
+/** The export formats. */
 public enum FileFormat {
-    /** Directories as objects within each other. */
+    /** Directories are nested objects. */
     NESTED_JSON("json"),
-    /** One object with whole names. */
+    /** A single object with one property per key path. */
     FLAT_JSON("json"),
     YAML("yaml"),
     ENV("env"),
     PROPERTIES("properties"),
     CSV("csv"),
-    /** As {@code etcdctl get --prefix -w json} prints them. */
+    /** The output format of {@code etcdctl get --prefix -w json}. */
     ETCDCTL("json"),
     /** A file for each key. */
     FOLDER("");
@@ -21,22 +21,22 @@ public enum FileFormat {
         this.extension = extension;
     }
 
-    /** What the name of such a file ends with, without the dot; empty for a folder. */
+    /** Returns the file extension without the dot; empty for a folder. */
     public String extension() {
         return extension;
     }
 
-    /** Whether a time to live goes along. */
+    /** Whether the format preserves TTLs. */
     boolean hasTimes() {
         return this == CSV;
     }
 
-    /** Whether bytes that are no text go along in values. */
+    /** Whether the format supports binary values. */
     boolean hasBytes() {
         return this == YAML || this == CSV || this == ETCDCTL || this == FOLDER;
     }
 
-    /** Whether a key can not be a directory, too. */
+    /** Whether the format is hierarchical, so that a name cannot be both a key and a directory. */
     boolean isTree() {
         return this == NESTED_JSON || this == YAML || this == FOLDER;
     }

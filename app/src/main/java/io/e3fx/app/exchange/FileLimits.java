@@ -3,13 +3,13 @@ package io.e3fx.app.exchange;
 import io.e3fx.app.formats.Formats;
 import io.e3fx.app.operations.OperationLimits;
 
-/** How much is imported from a file. */
+/** Size limits for imports. */
 final class FileLimits {
 
-    /** What is read of a file that is a text: so many characters are checked. */
+    /** The maximum length of a text file, which equals the limit of the syntax check. */
     static final int MOST_CHARACTERS = Formats.MOST_CHARACTERS;
 
-    /** So many keys are one plan, too. */
+    /** Equal to the maximum number of keys in a plan. */
     static final int MOST_KEYS = OperationLimits.defaults().planned().maxNodes();
 
     private FileLimits() {}

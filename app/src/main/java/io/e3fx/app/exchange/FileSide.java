@@ -14,7 +14,7 @@ import javafx.scene.control.Label;
 import javafx.scene.layout.VBox;
 import javafx.stage.Window;
 
-/** A file, or a folder of files. */
+/** Compares with a file or a folder of files. */
 final class FileSide implements ComparisonSide {
 
     private final PathField place;

@@ -13,8 +13,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Finds what a format cannot represent, gives keys names that it can, and sorts them for it. Streams the keys twice. To be
- * used once.
+ * Adapts keys to an export format: records data that the format cannot represent, replaces invalid names, and sorts the
+ * entries. Streams the keys twice. Single use.
  */
 final class FormatFitting {
 
@@ -29,7 +29,7 @@ final class FormatFitting {
     /** The directories of the last entry in a nested file, each with the position of its first entry. */
     private final List<Level> levels = new ArrayList<>();
 
-    /** The keys with a leading separator share the name "" and are the only directory that other keys interrupt. */
+    /** Keys with a leading separator form the directory "", the only one whose keys may not be contiguous. */
     private OptionalInt firstWithLeadingSeparator = OptionalInt.empty();
 
     private int count;
@@ -44,7 +44,7 @@ final class FormatFitting {
         this.losses = new Losses.Collector(losses);
     }
 
-    /** The keys as the format can have them. Losses are reported by the original names. The caller closes the result. */
+    /** Adapts the keys to a format. Losses are reported under the original names. The caller closes the result. */
     static Export fit(ExportSource source, FileFormat format, char separator) {
         Spool entries = new Spool();
         try {
@@ -57,7 +57,7 @@ final class FormatFitting {
         }
     }
 
-    /** The keys in the most readable format that neither skips nor renames one. The caller closes the result. */
+    /** Uses the most readable format that neither skips nor renames a key. The caller closes the result. */
     static Export fitEveryKey(ExportSource source, char separator) {
         for (FileFormat format : List.of(FileFormat.NESTED_JSON, FileFormat.CSV)) {
             Export export = fit(source, format, separator);
@@ -142,7 +142,7 @@ final class FormatFitting {
         };
     }
 
-    /** Gathers the entries of each directory at the position of its first one. */
+    /** Returns a sort key that groups a directory's entries at the position of its first entry. */
     private Bytes nestedOrder(String name) {
         String[] names = separated.split(name, -1);
         ByteBuffer order = ByteBuffer.allocate(Integer.BYTES * names.length);

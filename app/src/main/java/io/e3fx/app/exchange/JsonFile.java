@@ -21,7 +21,7 @@ import tools.jackson.core.util.DefaultIndenter;
 import tools.jackson.core.util.DefaultPrettyPrinter;
 import tools.jackson.core.util.Separators;
 
-/** Keys in JSON: in objects, as names with their separators, or as {@code etcdctl get -w json} prints them. Stateless. */
+/** Reads and writes keys as nested JSON, flat JSON, or the output of {@code etcdctl get -w json}. Stateless. */
 final class JsonFile {
 
     private static final JsonFactory FACTORY = JsonFactory.builder()
@@ -98,7 +98,7 @@ final class JsonFile {
         }
     }
 
-    /** Reads any of the three. A number or a boolean keeps its spelling. */
+    /** Reads any of the three JSON formats. Numbers and booleans keep their original text. */
     static FileContents read(String text, char separator) throws UnfitFileException {
         UserFiles.checkSyntax(Format.JSON, text);
         try (JsonParser outline = FACTORY.createParser(ObjectReadContext.empty(), text);

@@ -7,36 +7,32 @@ import io.e3fx.launcher.client.KeyNode;
 import java.util.Optional;
 
 /**
- * How a key here and what it would become stand to each other. Immutable.
+ * The difference between the current and the desired state of a key. Immutable.
  *
- * @param key its path here
- * @param kind how they stand
- * @param here what is here
- * @param wanted what would be here
- * @param obstacle why it is blocked
+ * @param key the destination path
+ * @param here the current state
+ * @param wanted the desired state
+ * @param obstacle why the key is blocked, if it is
  */
 public record KeyDifference(
         Key key, Kind kind, Optional<KeyNode> here, Optional<KeyNode> wanted, Optional<Blocked> obstacle) {
 
-    /** How two keys can stand to each other. */
     public enum Kind {
-        /** It is not here. */
+        /** The key exists only at the source. */
         NEW,
-        /** It is another one here, or lives for another time. */
+        /** The value or the TTL differs. */
         CHANGED,
-        /** It is here alone. */
+        /** The key exists only at the destination. */
         ONLY_HERE,
-        /** Nothing can be planned for it. */
+        /** The plan excludes the key. */
         BLOCKED,
-        /** Both are the same. */
         SAME;
 
-        /** Whether there is something to do about it. */
+        /** Whether a difference of this kind can be applied. */
         public boolean isPossible() {
             return effect().isPresent();
         }
 
-        /** What applying it does. */
         Optional<KeyTally.Effect> effect() {
             return switch (this) {
                 case NEW -> Optional.of(KeyTally.Effect.CREATE);

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 
-/** Reads files and folders with keys; waits for the disk. Stateless. */
+/** Reads keys from files and folders. Blocks on disk I/O. Stateless. */
 final class KeyFiles {
 
     private KeyFiles() {}

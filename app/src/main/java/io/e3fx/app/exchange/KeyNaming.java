@@ -21,7 +21,10 @@ record KeyNaming(boolean hasTextPaths, char separator) {
         return new KeyNaming(access.has(Trait.TEXT_PATHS), access.separator());
     }
 
-    /** What keys begin with that go into what somebody calls so; without any name they are called as in the file. */
+    /**
+     * Returns the key prefix for a directory as the user typed it. With blank input, keys keep their names from the
+     * file.
+     */
     Bytes prefix(String typed) {
         String name = hasTextPaths ? ("/" + typed.strip()).replaceAll("/+", "/") : typed.strip();
         return Bytes.parse(name.isEmpty() || name.charAt(name.length() - 1) == separator ? name : name + separator);
@@ -33,16 +36,16 @@ record KeyNaming(boolean hasTextPaths, char separator) {
     }
 
     /**
-     * The keys of a file, after the directories that they are in.
+     * The keys of a file, preceded by their parent directories.
      *
-     * @param mayOmit whether the file's origin may have a key that the subtree lacks
+     * @param mayOmit tests whether a key that the subtree lacks may still exist at the file's origin
      */
     record Wanted(Subtree subtree, Predicate<Key> mayOmit, Losses losses) {}
 
     /**
-     * The keys that a file stands for here.
+     * Maps the entries of a file to keys in this cluster.
      *
-     * @param top the directory into which all go, which is among them unless it is the root
+     * @param top the destination directory, which is part of the result unless it is the root
      */
     Wanted wanted(FileContents contents, Bytes prefix, Key top, Instant now) {
         Bytes start = contents.naming() == FileContents.Naming.WHOLE ? beforeWholeKeys(contents, prefix, top) : prefix;
@@ -86,7 +89,10 @@ record KeyNaming(boolean hasTextPaths, char separator) {
                 || skipped.stream().anyMatch(key::isAtOrBelow);
     }
 
-    /** Whole keys that are all in the directory keep their names. Others move into it, without a doubled separator. */
+    /**
+     * Absolute keys keep their names if all are in the directory. Otherwise they move into it, without doubling the
+     * separator.
+     */
     private Bytes beforeWholeKeys(FileContents contents, Bytes prefix, Key top) {
         List<Bytes> names = contents.entries().stream().map(FileEntry::name).toList();
         if (top.isRoot()

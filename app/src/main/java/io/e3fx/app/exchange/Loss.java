@@ -1,34 +1,34 @@
 package io.e3fx.app.exchange;
 
-/** What does not go along between a cluster and a file. */
+/** A kind of data loss in an import or export. */
 public enum Loss {
-    /** The key goes along, its time to live does not. */
+    /** The key is transferred without its TTL. */
     TIME,
-    /** The file can have no bytes that are no text: the key is left out. */
+    /** The key is omitted because the format does not support binary data. */
     BYTES,
     /** The key has another name in the file. */
     RENAMED,
     /** Too many other keys have the same name in the file: the key is omitted. */
     NAME_TAKEN,
-    /** The value has characters that stand for bytes which the API does not show. */
+    /** The value contains replacement characters for bytes that the API cannot return. */
     DAMAGED,
-    /** A directory with nothing in it. */
+    /** An empty directory is omitted. */
     EMPTY_DIRECTORY,
-    /** A key by which e3w marks a directory. */
+    /** A key that e3w uses as a directory marker is omitted. */
     MARKER,
-    /** The value of the directory itself, which has no name in it. */
+    /** The exported directory's own value is omitted, because it has no relative name. */
     OWN_VALUE,
-    /** In the file a name without a value. */
+    /** The file has a name without a value. */
     NO_VALUE,
-    /** In the file a list, which has no names. */
+    /** The file has a list, whose elements have no names. */
     LIST,
-    /** In the file an empty name. */
+    /** The file has an empty name. */
     NAME,
     /** A range of keys that the user may not read. */
     UNREADABLE,
     /** The value is imported, but backslashes that may be meant literally were read as escapes. */
     ESCAPES,
-    /** A file or folder of Git or the Finder is skipped. */
+    /** Git or Finder metadata is skipped. */
     METADATA,
     /** The file has only part of a range. The count is that of the range; the only name is the number of keys in the file. */
     PARTIAL

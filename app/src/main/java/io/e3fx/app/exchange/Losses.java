@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What is lost between a cluster and a file. Immutable.
+ * The data lost in an import or export. Immutable.
  *
  * @param names the first {@link #MAX_NAMES} affected keys of each kind that occurs
  * @param counts the number of affected keys of each kind that occurs
@@ -30,7 +30,6 @@ public record Losses(Map<Loss, List<String>> names, Map<Loss, Integer> counts) {
         return counts.getOrDefault(loss, 0);
     }
 
-    /** Both together. */
     Losses and(Losses others) {
         Collector all = new Collector(this);
         all.addAll(others);

@@ -8,7 +8,7 @@ import java.util.List;
 import javafx.scene.control.Label;
 import javafx.scene.layout.VBox;
 
-/** Says what does not go along, how many keys that is, and names some. Hidden while nothing is lost. */
+/** Lists each kind of loss with the number of affected keys and a few examples. Hidden if nothing is lost. */
 final class LossesView extends VBox {
 
     private static final int MOST_NAMED = 3;

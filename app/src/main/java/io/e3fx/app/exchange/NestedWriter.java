@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** Writes separated names as directories within each other. */
+/** Writes key paths as nested directories. */
 interface NestedWriter {
 
     void startDirectory(String name);
@@ -14,7 +14,7 @@ interface NestedWriter {
 
     void endDirectory();
 
-    /** Writes entries of which none is also a directory, and in which those of each directory are adjacent. */
+    /** Writes the entries. No key may also be a directory, and the entries of each directory must be adjacent. */
     default void write(Iterable<FileEntry> entries, char separator) {
         Pattern separated = Pattern.compile(Pattern.quote(String.valueOf(separator)));
         List<String> open = new ArrayList<>();

@@ -12,7 +12,7 @@ import java.util.Iterator;
 import java.util.Properties;
 import java.util.regex.Pattern;
 
-/** Keys as Java's properties, read and written by Java itself. Stateless. */
+/** Reads and writes keys as a Java properties file, using the JDK's implementation. Stateless. */
 final class PropertiesFile {
 
     private static final Pattern NO_ENTRY = Pattern.compile("[ \\t\\f]*+([#!].*)?", Pattern.DOTALL);
@@ -22,7 +22,7 @@ final class PropertiesFile {
 
     private PropertiesFile() {}
 
-    /** In ASCII, which every version of Java reads. */
+    /** Writes only ASCII, which every Java version can read. */
     static void write(Iterable<FileEntry> entries, Writer out) throws IOException {
         for (FileEntry entry : entries) {
             Properties one = new Properties();

@@ -9,10 +9,10 @@ import java.util.concurrent.Callable;
 import javafx.scene.Node;
 
 /**
- * Keys of a snapshot that are restored under their own names.
+ * Compares with keys of a snapshot, which are restored under their original names.
  *
- * @param paths keys and directories, of which none is in another; at least one
- * @param sentence says what is restored from where to where
+ * @param paths non-overlapping keys and directories; never empty
+ * @param sentence describes the source and destination to the user
  */
 record RestoreSide(KeyAccess snapshot, List<Key> paths, String sentence) implements ComparisonSide {
 
@@ -23,7 +23,7 @@ record RestoreSide(KeyAccess snapshot, List<Key> paths, String sentence) impleme
 
     @Override
     public void onChange(Runnable action) {
-        // It has no input.
+        // There are no input fields.
     }
 
     @Override

@@ -23,9 +23,9 @@ import java.util.PriorityQueue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Any number of entries, sorted by an external merge sort. What exceeds the buffer goes to a temporary file that only the
- * user can read. One thread adds all entries; after that any thread may iterate. I/O errors and interruption surface as
- * {@link UncheckedIOException}.
+ * Sorts any number of entries with an external merge sort. Entries that exceed the buffer spill to a temporary file
+ * that only the user can read. One thread adds all entries; after that any thread may iterate. I/O errors and
+ * interruption surface as {@link UncheckedIOException}.
  */
 final class Spool implements Iterable<Spool.Item>, AutoCloseable {
 

@@ -15,7 +15,10 @@ final class UniqueNames implements AutoCloseable {
     /** The names of n colliding keys take n * n / 2 bytes. */
     static final int MAX_SUFFIX_LENGTH = 10_000;
 
-    /** Directories get their names first, then the keys that can keep theirs, then the rest in their order. */
+    /**
+     * Names are assigned to directories first, then to keys that can keep their name, then to the remaining keys in
+     * order.
+     */
     private static final long FIRST_TURN = 1L << Integer.SIZE;
 
     private static final long SECOND_TURN = 2 * FIRST_TURN;
@@ -46,9 +49,9 @@ final class UniqueNames implements AutoCloseable {
     }
 
     /**
-     * Adds the name that the next key wants.
+     * Registers the preferred name of the next key.
      *
-     * @param isUnchanged whether it is the key's real name
+     * @param isUnchanged whether this is the key's original name
      */
     void claim(String name, boolean isUnchanged) {
         int end = format.isTree() ? name.indexOf(separator) : -1;
@@ -78,7 +81,7 @@ final class UniqueNames implements AutoCloseable {
         claims.add(Bytes.of(stem), rank, new FileEntry(Bytes.of(name.substring(end)), mark));
     }
 
-    /** Decides all claims; to be called once, after the last one. */
+    /** Resolves all collisions. Call once, after the last claim. */
     void resolve() {
         Bytes stem = Bytes.EMPTY;
         BitSet directories = new BitSet();

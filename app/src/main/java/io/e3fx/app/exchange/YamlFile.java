@@ -23,16 +23,16 @@ import org.snakeyaml.engine.v2.events.StreamStartEvent;
 import org.snakeyaml.engine.v2.nodes.Tag;
 
 /**
- * Keys in YAML, directories within each other. Values have quotes or stand in a block, so that no version of YAML takes
- * {@code no} or {@code 0123} for something else than a text. Stateless.
+ * Writes keys as nested YAML mappings. Values are quoted or written as block scalars, so that every YAML version reads
+ * {@code no} and {@code 0123} as strings. Stateless.
  */
 final class YamlFile {
 
-    /** What needs no quotes as a name, unless it is a word that YAML knows. */
+    /** Matches names that need no quotes. Excludes YAML keywords. */
     private static final Pattern PLAIN_NAME =
             Pattern.compile("(?!(?i:true|false|yes|no|on|off|null|y|n)$)[A-Za-z][\\w./-]{0,100}");
 
-    /** A line that a block keeps as it is; what ends with blanks is safer in quotes. */
+    /** Matches a line that a block scalar preserves exactly. Trailing whitespace is safer in quotes. */
     private static final Pattern LINE = Pattern.compile("(?:[^\\p{C}\\p{Z}]|[^\\p{C}\\p{Zl}\\p{Zp}]*[^\\p{C}\\p{Z}])?");
 
     private static final DumpSettings DUMPED = DumpSettings.builder()
@@ -106,7 +106,7 @@ final class YamlFile {
         }
     }
 
-    /** Whether people read the value better as lines. */
+    /** Whether the value can safely be written as a block scalar, which is easier to read. */
     private static boolean isBlock(String value) {
         return value.endsWith("\n")
                 && value.indexOf('\r') < 0

@@ -1,4 +1,4 @@
-/** Keys as files of other programs, and what two places differ in: read, shown, and taken over by a plan. */
+/** Import and export of keys, and comparison of a directory with a file or another directory. */
 @NullMarked
 package io.e3fx.app.exchange;
 

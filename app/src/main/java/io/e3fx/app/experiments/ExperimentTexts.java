@@ -11,9 +11,9 @@ import java.time.Duration;
 import java.util.function.Function;
 
 /**
- * The launcher's events in the user's language. Immutable.
+ * Describes experiment events in the user's language. Immutable.
  *
- * @param problems describes a command that the cluster's owner could not carry out
+ * @param problems describes a command that failed in the cluster's owner process
  */
 record ExperimentTexts(Texts texts, Function<ClusterException, String> problems) {
 

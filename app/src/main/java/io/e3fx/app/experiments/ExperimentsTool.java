@@ -34,7 +34,6 @@ public final class ExperimentsTool implements Tool {
     /** Cancels the running experiment. */
     public static final AppCommand CANCEL = new AppCommand("cancelExperiment", AppCommand.Place.CLUSTER);
 
-    /** Its menu commands. */
     public static final List<AppCommand> COMMANDS = List.of(OPEN, CANCEL);
 
     private final Page page;
@@ -47,7 +46,7 @@ public final class ExperimentsTool implements Tool {
      * Creates the tool.
      *
      * @param model empty unless the cluster is local
-     * @param problems describes a command that the cluster's owner could not carry out
+     * @param problems describes a command that failed in the cluster's owner process
      * @param lanes creates the timeline that is shown with the observations
      */
     public ExperimentsTool(

@@ -62,7 +62,7 @@ final class ExperimentsView extends BorderPane {
         this.model = model;
         this.texts = texts;
         holdLabel = Nodes.label(texts.get("hold"));
-        // One button for both, so that the keyboard focus stays.
+        // One button both starts and cancels, so that it keeps the keyboard focus.
         action = Nodes.button(Icon.START, "", () -> {
             if (model.phaseProperty().get() == Phase.IDLE) {
                 start.run();

@@ -18,7 +18,6 @@ import javafx.collections.ObservableMap;
 /** The experiments of one local cluster, shared by the pages of its tab. Confined to the FX thread. */
 public final class ExperimentsViewModel {
 
-    /** What the cluster's experiment is doing. */
     enum Phase {
         IDLE,
         RUNNING,
@@ -33,13 +32,13 @@ public final class ExperimentsViewModel {
     private final ObservableMap<Experiment, Report> reports = FXCollections.observableHashMap();
     private Optional<ExperimentRun> run = Optional.empty();
 
-    /** For the cluster in this folder, whichever process owns it. */
+    /** Creates the model for the cluster in the given folder, whichever process owns it. */
     public ExperimentsViewModel(Path folder, Background background) {
         this.cluster = new KnownCluster(folder);
         this.background = background;
     }
 
-    /** The experiment that is shown; it stays on the running one until that ends. */
+    /** The experiment that is shown. It does not change while an experiment is running. */
     ObjectProperty<Experiment> selectedProperty() {
         return selected;
     }
@@ -88,7 +87,7 @@ public final class ExperimentsViewModel {
         });
     }
 
-    /** Makes the running experiment, if any, heal and end. */
+    /** Cancels the running experiment, if any, which then removes its faults. */
     public void cancel() {
         run.ifPresent(running -> {
             running.cancel();

@@ -8,9 +8,7 @@ import java.nio.charset.CodingErrorAction;
 import java.util.Base64;
 import java.util.Optional;
 
-/**
- * The bytes that a value spells in base64. Immutable: nobody gets at the array.
- */
+/** The decoded bytes of a base64 value. Immutable: the array is never exposed. */
 public final class Base64Content {
 
     private static final int SHORTEST = 8;
@@ -21,7 +19,7 @@ public final class Base64Content {
         this.bytes = bytes;
     }
 
-    /** The bytes, if the value is base64 in one of its two alphabets; line ends within it are passed over. */
+    /** Decodes the value if it is standard or URL-safe base64. Line breaks are ignored. */
     public static Optional<Base64Content> of(String value) {
         String text = value.strip();
         if (text.length() < SHORTEST || text.length() > Formats.MOST_CHARACTERS) {
@@ -37,12 +35,11 @@ public final class Base64Content {
         }
     }
 
-    /** How many bytes there are. */
     public int size() {
         return bytes.length;
     }
 
-    /** The bytes as text; absent if they are none in this charset. */
+    /** The bytes as text; absent if they are not valid in this charset. */
     public Optional<String> text(Charset charset) {
         try {
             CharBuffer text = charset.newDecoder()
@@ -55,7 +52,7 @@ public final class Base64Content {
         }
     }
 
-    /** The bytes for reading, see {@link HexDump}. */
+    /** The bytes as a {@link HexDump}. */
     public String hex() {
         return HexDump.of(bytes);
     }

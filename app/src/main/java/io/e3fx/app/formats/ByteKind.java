@@ -7,7 +7,7 @@ import io.e3fx.app.kubernetes.Protobuf;
 import io.e3fx.launcher.client.Bytes;
 import java.util.Optional;
 
-/** What the bytes of a value are. */
+/** The detected encoding of a value. */
 public enum ByteKind {
     TEXT,
     /** Compressed with gzip. */
@@ -24,7 +24,6 @@ public enum ByteKind {
 
     private static final Bytes GZIP_START = Bytes.of(new byte[] {0x1f, (byte) 0x8b});
 
-    /** What the value is. */
     public static ByteKind of(Bytes value) {
         if (KubernetesObject.isProtobuf(value)) {
             return KUBERNETES;
@@ -54,7 +53,10 @@ public enum ByteKind {
         return this == KUBERNETES || this == KUBERNETES_JSON;
     }
 
-    /** What a preview shows instead of the content: the kind of a Kubernetes object, or the header of an encrypted value. */
+    /**
+     * The text that a preview shows instead of the content: the kind of a Kubernetes object, or the header of an
+     * encrypted value.
+     */
     public static Optional<String> summary(Bytes value) {
         return KubernetesObject.of(value)
                 .map(KubernetesObject::summary)
@@ -66,7 +68,10 @@ public enum ByteKind {
         return readable(value, 0);
     }
 
-    /** The value for reading: text as it is, known encodings decoded with Secret data masked, anything else as {@link HexDump}. */
+    /**
+     * Returns the value in readable form: text unchanged, known encodings decoded with Secret data masked, and anything
+     * else as a {@link HexDump}.
+     */
     public static String readable(Bytes value, long modRevision) {
         Optional<String> text = switch (of(value)) {
             case TEXT -> Optional.of(value.text());

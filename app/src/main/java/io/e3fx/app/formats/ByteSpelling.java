@@ -5,16 +5,16 @@ import java.util.Base64;
 import java.util.HexFormat;
 import java.util.Optional;
 
-/** Ways to write any bytes so that they can be typed. */
+/** Text encodings in which binary data can be edited. */
 public enum ByteSpelling {
     BASE64,
-    /** Two digits for each, sixteen in a line. */
+    /** Two digits per byte, 16 bytes per line. */
     HEX;
 
     private static final int BYTES_IN_LINE = 16;
     private static final int LETTERS_IN_LINE = 76;
 
-    /** The bytes of a value. */
+    /** Encodes the value as text. */
     public String spell(Bytes value) {
         byte[] bytes = value.toArray();
         if (this == BASE64) {
@@ -29,7 +29,7 @@ public enum ByteSpelling {
         return out.toString();
     }
 
-    /** The value whose bytes are written so; absent when there is none. Blanks and line ends count for nothing. */
+    /** Decodes the text, ignoring whitespace; absent if it is malformed. */
     public Optional<Bytes> value(String typed) {
         String digits = typed.replaceAll("\\s+", "");
         try {

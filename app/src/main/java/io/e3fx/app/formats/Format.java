@@ -2,33 +2,36 @@ package io.e3fx.app.formats;
 
 import java.util.regex.Pattern;
 
-/** What a value is written in. */
+/** The text format of a value. */
 public enum Format {
     JSON,
     YAML,
     XML,
-    /** Lines of names and values, as in .env, INI, TOML, properties and units: so many dialects that none is held to rules. */
+    /**
+     * Name-value lines, as in .env, INI, TOML, properties and unit files. Not validated, because there are too many
+     * dialects.
+     */
     SETTINGS,
     PLAIN;
 
-    /** So many lines tell what a long value is written in. */
+    /** The number of lines sampled to detect the format of a long value. */
     private static final int LINES_LOOKED_AT = 200;
 
-    /** Of a longer line only this much is looked at: no expression here needs more. */
+    /** The number of characters sampled per line; none of the patterns needs more. */
     private static final int CHARACTERS_LOOKED_AT = 200;
 
     private static final Pattern YAML_LINE = Pattern.compile("(- .*|-|(- )*[^\\s:#\\[{&*!|>%@`][^:#]*:(\\s.*)?)");
     private static final Pattern SETTING = Pattern.compile("\\[.*]\\s*|(export\\s+)?[^\\s=:]+\\s*=.*");
 
-    /** What is JSON beyond doubt, though it may be broken. */
+    /** Matches a start that is unmistakably JSON, even if the rest is invalid. */
     private static final Pattern JSON_START = Pattern.compile("[\\[\\s]*+\\{\\s*+\"[^\"\\n]*+\"\\s*+:");
 
-    /** What stands in JSON lines, in templates and in JSON with comments, and hardly ever in JSON. */
+    /** Matches sequences that are typical of JSON Lines, templates and JSON with comments, but rare in plain JSON. */
     private static final Pattern JSON_DIALECT = Pattern.compile("\\n\\{|\\s//|/\\*|\\$\\{|\\{\\{|\\{%");
 
     /**
-     * What the value is written in. It is plain when in doubt: what breaks the rules of a format is told to be of it only
-     * where it begins as nothing else does. A number, a word or a sentence alone is plain.
+     * Detects the format, defaulting to plain text. An invalid value is assigned a format only if its start is
+     * unambiguous. A single number, word or sentence is plain text.
      */
     public static Format of(String value) {
         Format seen = atFirstSight(value);
@@ -40,7 +43,7 @@ public enum Format {
         return isSo ? seen : PLAIN;
     }
 
-    /** What the value looks like. YAML and XML are not read for this: it is quick, and may be wrong about them. */
+    /** Guesses the format without parsing YAML or XML. This is fast, but may be wrong about those two. */
     public static Format atFirstSight(String value) {
         String text = value.strip();
         if (text.isEmpty()) {
@@ -60,9 +63,9 @@ public enum Format {
     }
 
     /**
-     * What a value is written in that had another text before: one that broke while it was edited is still what it was.
+     * Detects the format of an edited value. A value that an edit made invalid retains its format.
      *
-     * @param before what the text before was written in
+     * @param before the format before the edit
      */
     public static Format of(String value, Format before) {
         Format now = of(value);
@@ -100,7 +103,7 @@ public enum Format {
         return !(Formats.check(format, value) instanceof FormatCheck.Invalid);
     }
 
-    /** Whether the pattern is that of most lines that begin at the margin; remarks and marks of documents do not count. */
+    /** Whether most unindented lines match the pattern, ignoring comments and document markers. */
     private static boolean isMostly(Pattern pattern, String text) {
         long[] count = new long[2];
         text.lines()

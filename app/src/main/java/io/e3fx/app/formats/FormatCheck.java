@@ -1,32 +1,31 @@
 package io.e3fx.app.formats;
 
-/** Whether a value follows the rules of its format. Immutable. */
+/** The result of validating a value against its format. Immutable. */
 public sealed interface FormatCheck {
 
-    /** It does. */
     record Valid() implements FormatCheck {}
 
     /**
-     * It does not.
+     * The value has a syntax error.
      *
-     * @param line of the first error, from 1
-     * @param column in that line, from 1
-     * @param message what is wrong, in the words of who has found it
+     * @param line the 1-based line of the first error
+     * @param column the 1-based column of the first error
+     * @param message the parser's error message
      */
     record Invalid(int line, int column, String message) implements FormatCheck {}
 
-    /** It was not looked at. */
+    /** The value was not validated. */
     record Unchecked(Reason reason) implements FormatCheck {}
 
-    /** Why something was not done to a value. */
+    /** The reason why a value was not validated or reformatted. */
     enum Reason {
         /** More than {@link Formats#MOST_CHARACTERS}. */
         TOO_LARGE,
         /** Deeper than {@link Formats#DEEPEST}. */
         TOO_DEEP,
-        /** The format has no rules for it. */
+        /** The format has no syntax rules. */
         NO_RULES,
-        /** It could not be done without changing what the value says or losing its comments. */
+        /** Reformatting would change the value's meaning or drop its comments. */
         WOULD_CHANGE
     }
 }

@@ -1,17 +1,17 @@
 package io.e3fx.app.formats;
 
-/** What a format demands of a value, and other layouts of it. Implementations are stateless. */
+/** Validates and reformats values of one format. Implementations are stateless. */
 interface FormatRules {
 
-    /** Whether the value keeps to them. */
+    /** Validates the value's syntax. */
     FormatCheck check(String value);
 
-    /** A valid value in lines for reading. */
+    /** Pretty-prints the value, which must be valid. */
     Reformatted pretty(String value);
 
-    /** A valid value as short as it can be written. */
+    /** Minifies the value, which must be valid. */
     Reformatted minify(String value);
 
-    /** Whether every reader gets the same from both values, which are valid, and whether they have the same comments. */
+    /** Whether two valid values are equivalent for every parser and have the same comments. */
     boolean isSame(String value, String other);
 }

@@ -4,27 +4,27 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What can be done with a value of a format. All of it is bounded whatever the value is, but a large value takes its
- * time: not for the FX thread. Stateless.
+ * Validates, reformats and tokenizes values. The work is bounded for any input, but large values are slow, so do not
+ * call this on the FX thread. Stateless.
  */
 public final class Formats {
 
-    /** Longer values are neither checked nor laid out: a key's value that is so long is no text for people. */
+    /** Longer values are neither validated nor reformatted; they are not meant to be read by people. */
     public static final int MOST_CHARACTERS = 8_000_000;
 
-    /** Deeper values are refused by the readers; nobody can read them, and recursion ends in time. */
+    /** The parsers reject deeper nesting, which is unreadable anyway. This bounds recursion. */
     public static final int DEEPEST = 200;
 
     private static final String BYTE_ORDER_MARK = "\uFEFF";
 
     private Formats() {}
 
-    /** Whether values of the format can be checked, and laid out without changing what they say. */
+    /** Whether values of this format can be validated, and reformatted without changing their meaning. */
     public static boolean hasRules(Format format) {
         return rules(format).isPresent();
     }
 
-    /** Whether the value follows the rules of the format. */
+    /** Validates the value's syntax. */
     public static FormatCheck check(Format format, String value) {
         if (value.length() > MOST_CHARACTERS) {
             return new FormatCheck.Unchecked(FormatCheck.Reason.TOO_LARGE);
@@ -34,17 +34,17 @@ public final class Formats {
                 .orElseGet(() -> new FormatCheck.Unchecked(FormatCheck.Reason.NO_RULES));
     }
 
-    /** The value in lines for reading. Names, texts and numbers keep their spelling; comments stay. */
+    /** Pretty-prints the value, preserving comments and the exact spelling of names, strings and numbers. */
     public static Reformatted pretty(Format format, String value) {
         return reformat(format, value, FormatRules::pretty);
     }
 
-    /** The value as short as it can be written with its comments. */
+    /** Minifies the value without losing comments. */
     public static Reformatted minify(Format format, String value) {
         return reformat(format, value, FormatRules::minify);
     }
 
-    /** The parts of the value that get colours, in order. */
+    /** Returns the tokens for syntax highlighting, in order. */
     public static List<Token> tokens(Format format, String value) {
         return switch (format) {
             case JSON -> Tokens.json(value);
@@ -75,7 +75,7 @@ public final class Formats {
         };
     }
 
-    /** Whatever a layout does, it counts only if the result is read as the value was. */
+    /** Accepts a reformatted text only if it parses to the same content as the original. */
     private static Reformatted verified(FormatRules rules, String value, Reformatted result) {
         if (!(result instanceof Reformatted.Done(String text))) {
             return result;
@@ -86,7 +86,7 @@ public final class Formats {
                 : new Reformatted.Refused(FormatCheck.Reason.WOULD_CHANGE);
     }
 
-    /** The text with the byte order mark and the line ends of the value. */
+    /** Applies the original value's byte order mark and line endings to the text. */
     private static String framed(String value, String text) {
         String lines = text.replace("\r\n", "\n");
         boolean isOpen = !value.endsWith("\n");

@@ -6,12 +6,12 @@ import java.io.IOException;
 import java.util.Optional;
 import java.util.zip.GZIPInputStream;
 
-/** Reads what gzip has packed. Stateless. */
+/** Decompresses gzip data. Stateless. */
 public final class Gzip {
 
     private Gzip() {}
 
-    /** What is in the value; absent when it is damaged, or more than anybody reads. */
+    /** Returns the decompressed value; absent if the data is corrupt or too large to display. */
     public static Optional<Bytes> unpacked(Bytes value) {
         try (GZIPInputStream in = new GZIPInputStream(new ByteArrayInputStream(value.toArray()))) {
             byte[] bytes = in.readNBytes(Formats.MOST_CHARACTERS + 1);

@@ -2,17 +2,17 @@ package io.e3fx.app.formats;
 
 import java.util.HexFormat;
 
-/** Bytes for reading: sixteen a line, with their place before and their letters behind them. Stateless. */
+/** Formats bytes as a hex dump: the offset, 16 bytes and their ASCII characters on each line. Stateless. */
 public final class HexDump {
 
-    /** More is no use to a reader, and sixteen bytes take a line of 75 characters. */
+    /** A longer dump is of no use to a reader, and every 16 bytes take a line of 75 characters. */
     public static final int MOST_BYTES = 256 * 1024;
 
     private static final int BYTES_IN_LINE = 16;
 
     private HexDump() {}
 
-    /** The lines; of very many bytes the first ones, and a line with how many more there are. */
+    /** Returns the dump. Long input is truncated, with a final line that counts the omitted bytes. */
     public static String of(byte[] bytes) {
         HexFormat format = HexFormat.ofDelimiter(" ");
         HexFormat places = HexFormat.of();

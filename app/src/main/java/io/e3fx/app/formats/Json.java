@@ -8,7 +8,7 @@ import tools.jackson.core.ObjectReadContext;
 import tools.jackson.core.StreamReadConstraints;
 import tools.jackson.core.json.JsonFactory;
 
-/** JSON: checked by Jackson, laid out by moving blanks only, so that every text and number keeps its spelling. */
+/** Validates JSON with Jackson. Reformatting changes only whitespace, so strings and numbers are preserved exactly. */
 final class Json implements FormatRules {
 
     private static final int LONGEST_NUMBER = 10_000;
@@ -46,7 +46,7 @@ final class Json implements FormatRules {
         }
     }
 
-    /** Jackson's hints for programmers help nobody here. */
+    /** Strips Jackson's hints for programmers from an error message. */
     private static String message(String original) {
         return original.replaceAll(" *(?:\\(start marker at .*?\\)|\\(code \\d+[^)]*\\)|\\(from `[^)]*\\))", "")
                 .replaceAll(" \\(not recognized as one since .*|: enable `.*", "")

@@ -2,7 +2,7 @@ package io.e3fx.app.formats;
 
 import java.util.List;
 
-/** The parts of what is written in lines: YAML and settings. Stateless. */
+/** Tokenizes the line-oriented formats: YAML and settings. Stateless. */
 final class LineTokens {
 
     private LineTokens() {}
@@ -38,7 +38,7 @@ final class LineTokens {
         values(tokens);
     }
 
-    /** The place of the colon that ends the name that begins here, or 0. */
+    /** Returns the offset of the colon after the name at the current position, or 0 if there is none. */
     private static int endOfName(Tokens tokens, int limit) {
         int end = tokens.at();
         if (end < limit && (tokens.now() == '"' || tokens.now() == '\'')) {
@@ -58,7 +58,7 @@ final class LineTokens {
         return 0;
     }
 
-    /** Everything up to the end of the line; a quoted text may go beyond. */
+    /** Tokenizes the rest of the line. A quoted string may continue on later lines. */
     private static void values(Tokens tokens) {
         int limit = tokens.endOfLine();
         boolean isAtStart = true;
@@ -104,7 +104,7 @@ final class LineTokens {
         return last > 0 && (text.charAt(last) == '|' || text.charAt(last) == '>') && isBlank(text.charAt(last - 1));
     }
 
-    /** The lines of a block text: those that stand deeper than what it belongs to. */
+    /** Tokenizes a block scalar: the lines that are indented more than its parent. */
     private static void block(Tokens tokens, String text, int indent) {
         tokens.skipTo(tokens.endOfLine() + 1);
         while (tokens.hasMore()) {
@@ -115,7 +115,7 @@ final class LineTokens {
                 first++;
             }
             if (first < end && first - start <= indent) {
-                // What follows is no part of the block; the caller goes on behind the line before.
+                // This line is not part of the block, so the caller resumes at the end of the previous line.
                 tokens.back(start == 0 ? 0 : start - 1);
                 return;
             }

@@ -1,14 +1,14 @@
 package io.e3fx.app.formats;
 
-/** What came of laying a value out anew. Immutable. */
+/** The result of reformatting a value. Immutable. */
 public sealed interface Reformatted {
 
-    /** The same content in another layout. */
+    /** The reformatted text, which has the same content. */
     record Done(String text) implements Reformatted {}
 
-    /** The value breaks the rules of its format, so it was left as it is. */
+    /** The value has a syntax error and was not reformatted. */
     record Broken(FormatCheck.Invalid error) implements Reformatted {}
 
-    /** It was left as it is. */
+    /** The value was not reformatted, for the given reason. */
     record Refused(FormatCheck.Reason reason) implements Reformatted {}
 }

@@ -1,15 +1,13 @@
 package io.e3fx.app.formats;
 
 /**
- * A part of a value that gets a colour. Immutable.
+ * A range of a value for syntax highlighting. Immutable.
  *
- * @param from where it begins
- * @param to the place behind its end
- * @param kind what it is
+ * @param from the start offset, inclusive
+ * @param to the end offset, exclusive
  */
 public record Token(int from, int to, Kind kind) {
 
-    /** What a part of a value is. */
     public enum Kind {
         NAME,
         STRING,

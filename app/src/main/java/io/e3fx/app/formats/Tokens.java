@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
-/** Finds the parts of a value that get colours, in one pass and whatever the value is. Confined to its caller. */
+/** A single-pass scanner for syntax highlighting that accepts any input. Confined to its caller. */
 final class Tokens {
 
     private static final Set<String> WORDS = Set.of("true", "false", "null");
@@ -55,7 +55,7 @@ final class Tokens {
         at = Math.clamp(place, at, text.length());
     }
 
-    /** Goes back to a place that no found part reaches into. */
+    /** Rewinds to an offset, which must not be before the end of the last token. */
     void back(int place) {
         at = place;
     }
@@ -66,13 +66,15 @@ final class Tokens {
         }
     }
 
-    /** The place of the part, or the end of the text, from here on. */
+    /** Returns the offset of the next occurrence of {@code part}, or the end of the text. */
     int find(String part) {
         int place = text.indexOf(part, at);
         return place < 0 ? text.length() : place;
     }
 
-    /** The end of the line; remembered, because a line may be the whole text and hold many parts. */
+    /**
+     * Returns the end of the current line. Cached, because one line may span the whole text and contain many tokens.
+     */
     int endOfLine() {
         if (at < lineStart || at > lineEnd) {
             lineStart = at;
@@ -81,7 +83,7 @@ final class Tokens {
         return lineEnd;
     }
 
-    /** The place of the character in this line, or the end of the line. */
+    /** Returns the offset of the character in the current line, or the end of the line. */
     int findInLine(char c) {
         int place = at;
         while (place < text.length() && text.charAt(place) != c && text.charAt(place) != '\n') {
@@ -98,7 +100,7 @@ final class Tokens {
         at = end;
     }
 
-    /** The place behind the closing quote; behind the last character if there is none before the limit. */
+    /** Returns the offset after the closing quote, or {@code limit} if the string is unterminated. */
     int endOfQuoted(char quote, int limit) {
         int place = at + 1;
         while (place < limit && text.charAt(place) != quote) {
@@ -107,7 +109,7 @@ final class Tokens {
         return Math.min(limit, place + 1);
     }
 
-    /** A number or word that ends before the limit; what is neither is passed over. */
+    /** Consumes a number or keyword up to {@code limit}; skips anything else. */
     void takeScalar(int limit) {
         int end = at;
         while (end < limit && isPartOfScalar(text.charAt(end))) {

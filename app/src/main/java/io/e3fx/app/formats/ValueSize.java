@@ -3,14 +3,13 @@ package io.e3fx.app.formats;
 import io.e3fx.launcher.client.Bytes;
 
 /**
- * How large a value is. Immutable.
+ * The size of a value. Immutable.
  *
- * @param byteCount as it is stored
- * @param lineCount a line feed at the very end begins no other line
+ * @param byteCount the stored size
+ * @param lineCount the number of lines; a trailing line feed does not start a new one
  */
 public record ValueSize(int byteCount, int lineCount) {
 
-    /** Of this value. */
     public static ValueSize of(Bytes value) {
         int lines = 0;
         for (int start = 0; start < value.size(); lines++) {

@@ -3,32 +3,32 @@ package io.e3fx.app.formats;
 import io.e3fx.launcher.client.Bytes;
 import java.util.Optional;
 
-/** Something about a value that has to be said before it is written. Immutable. */
+/** A warning to show before a value is written. Immutable. */
 public sealed interface ValueWarning {
 
     /**
-     * Where bytes were that are no UTF-8, the API shows U+FFFD, and to write the value back destroys what they were.
+     * The API returns U+FFFD in place of bytes that are not valid UTF-8, so writing the value back would lose them.
      *
-     * @param replacementCount how many U+FFFD are in the value
+     * @param replacementCount the number of U+FFFD characters in the value
      */
     record LostBytes(int replacementCount) implements ValueWarning {
 
         private static final char REPLACEMENT = '\uFFFD';
 
-        /** The warning, if the value has such characters. */
+        /** Returns the warning if the value contains replacement characters. */
         public static Optional<LostBytes> of(Bytes value) {
             int count = (int) value.text().chars().filter(c -> c == REPLACEMENT).count();
             return count == 0 || !value.isText() ? Optional.empty() : Optional.of(new LostBytes(count));
         }
     }
 
-    /** The value breaks the rules of its format, and the one that it replaces does not. */
+    /** The new value has a syntax error, whereas the old one is valid. */
     record Broken(Format format, FormatCheck.Invalid error) implements ValueWarning {
 
-        /** The window waits for the check of a value: longer ones are not looked at. */
+        /** Longer values are not validated, because the check blocks the UI. */
         private static final int MOST_JSON = 2_000_000;
 
-        /** The readers of the other formats take many times as long. */
+        /** The parsers of the other formats are many times slower. */
         private static final int MOST_OTHER = 50_000;
 
         private static Optional<Broken> of(String before, String value) {
@@ -43,7 +43,7 @@ public sealed interface ValueWarning {
         }
     }
 
-    /** What is to be said, if anything, when the value replaces the one before. */
+    /** Returns the warning, if any, for replacing {@code before} with {@code value}. */
     static Optional<ValueWarning> of(Bytes before, Bytes value) {
         return LostBytes.of(value)
                 .<ValueWarning>map(warning -> warning)

@@ -10,8 +10,8 @@ import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamReader;
 
 /**
- * XML: checked by the JDK's reader, which is told to know neither document types nor entities of the value's own, so
- * that nothing is fetched and nothing unfolds; laid out by moving blanks between tags, never those within a text.
+ * Validates XML with the JDK's parser. DTDs and custom entities are disabled, so nothing is fetched or expanded.
+ * Reformatting changes only whitespace between tags, never within text.
  */
 final class Xml implements FormatRules {
 
@@ -45,7 +45,7 @@ final class Xml implements FormatRules {
         factory.setProperty(XMLInputFactory.SUPPORT_DTD, false);
         factory.setProperty(XMLInputFactory.IS_SUPPORTING_EXTERNAL_ENTITIES, false);
         factory.setProperty(XMLInputFactory.IS_REPLACING_ENTITY_REFERENCES, false);
-        // A part of a document may leave out where its prefixes are declared.
+        // A document fragment may omit its namespace declarations.
         factory.setProperty(XMLInputFactory.IS_NAMESPACE_AWARE, false);
         return factory.createXMLStreamReader(new StringReader(value));
     }
@@ -74,7 +74,10 @@ final class Xml implements FormatRules {
         }
     }
 
-    /** What is in the element or document that has begun; blanks count alone and beside texts. */
+    /**
+     * Reads the content of the current element or document. Whitespace is significant only as the sole content or in
+     * mixed content.
+     */
     private static List<Object> content(XMLStreamReader in) throws XMLStreamException {
         List<Object> parts = new ArrayList<>();
         StringBuilder text = new StringBuilder();
@@ -111,7 +114,7 @@ final class Xml implements FormatRules {
         return tag;
     }
 
-    /** A piece of the text between two places where the kind of markup changes. */
+    /** A tag, another markup construct, or the text between two of them. */
     private record Piece(Kind kind, String text) {}
 
     private enum Kind {
@@ -148,7 +151,9 @@ final class Xml implements FormatRules {
         return out.toString();
     }
 
-    /** Whether a piece stands in an element whose blanks count: one with text of its own, or with {@code xml:space}. */
+    /**
+     * Flags the pieces inside elements whose whitespace is significant: those with text content or {@code xml:space}.
+     */
     private static boolean[] mixed(List<Piece> pieces) {
         int[] parent = new int[pieces.size()];
         boolean[] hasText = new boolean[pieces.size()];

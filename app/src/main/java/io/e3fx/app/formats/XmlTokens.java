@@ -2,7 +2,7 @@ package io.e3fx.app.formats;
 
 import java.util.List;
 
-/** The parts of XML. Stateless. */
+/** Tokenizes XML. Stateless. */
 final class XmlTokens {
 
     private static final int LONGEST_ENTITY = 32;
@@ -23,7 +23,7 @@ final class XmlTokens {
         return tokens.found();
     }
 
-    /** An entity's name is short; a lone ampersand is no reason to look through the whole text. */
+    /** Limits the lookahead, so that a stray ampersand does not cause a scan of the whole text. */
     private static void entity(Tokens tokens) {
         int end = tokens.at();
         int limit = Math.min(tokens.length(), end + LONGEST_ENTITY);

@@ -29,25 +29,27 @@ import org.snakeyaml.engine.v2.exceptions.ReaderException;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 
 /**
- * YAML as a stream of events: no node is built and no alias followed, so a value that would unfold into gigabytes is as
- * cheap as any other. What was laid out is read again and compared, and given up when it says something else.
+ * Processes YAML as an event stream. No nodes are built and no aliases are expanded, so an alias bomb costs no more
+ * than any other value. Reformatted output is parsed again and rejected if its meaning differs.
  */
 final class Yaml implements FormatRules {
 
-    /** So wide that the emitter breaks no line by itself. */
+    /** Large enough that the emitter never wraps a line. */
     private static final int WIDTH = Integer.MAX_VALUE / 2;
 
-    /** What some version of YAML takes for something else than a text when it has no quotes: 22:22 is a number in 1.1. */
+    /**
+     * Matches unquoted scalars that some YAML version does not read as strings. For example, 22:22 is a number in 1.1.
+     */
     private static final Pattern NO_TEXT = Pattern.compile(
             "|~|=|<<|null|true|false|yes|no|on|off|y|n|[-+]?\\.(inf|nan)|[-+]?0[xob][0-9a-f_]*"
                     + "|[-+]?[0-9.][0-9_,]*(:[0-5]?[0-9])*(\\.[0-9_]*)?(e[-+]?[0-9]+)?"
                     + "|[0-9]{4}-[0-9]{1,2}-[0-9]{1,2}([t\\s].*)?",
             Pattern.CASE_INSENSITIVE);
 
-    /** With quotes or without. */
+    /** Omits the tag for both plain and quoted scalars. */
     private static final ImplicitTuple WITHOUT_TAG = new ImplicitTuple(true, true);
 
-    /** Whatever is longer is a text: the expression would recurse for it. */
+    /** Longer scalars count as strings, because the regular expression would recurse too deeply on them. */
     private static final int LONGEST_NUMBER = 100;
 
     @Override
@@ -171,14 +173,14 @@ final class Yaml implements FormatRules {
         return scalar.getScalarStyle() == ScalarStyle.LITERAL || scalar.getScalarStyle() == ScalarStyle.FOLDED;
     }
 
-    /** Whether nothing stands where a value could. */
+    /** Whether the scalar is an omitted value. */
     private static boolean isNothing(ScalarEvent scalar) {
         return scalar.isPlain()
                 && scalar.getTag().isEmpty()
                 && scalar.getValue().isEmpty();
     }
 
-    /** YAML's own bound for a name that stands on one line with its value. */
+    /** YAML's limit for a key that is on the same line as its value. */
     private static final int LONGEST_NAME = 1024;
 
     private static Reformatted emit(Stream<Event> events, DumpSettings settings) {
@@ -215,12 +217,12 @@ final class Yaml implements FormatRules {
             }
             return events.hasNext() == others.hasNext();
         } catch (YamlEngineException _) {
-            // The engine stumbles over comments in odd places.
+            // The parser fails on comments in unusual positions.
             return false;
         }
     }
 
-    /** All but blank lines. */
+    /** Returns all events except blank lines. */
     private static Iterator<Event> counted(String value) {
         return events(value, true)
                 .filter(event ->
@@ -259,7 +261,7 @@ final class Yaml implements FormatRules {
         return isNothing(scalar) || (scalar.isPlain() && scalar.getValue().equals("null"));
     }
 
-    /** Whether every version of YAML takes this for a text, with quotes and without. */
+    /** Whether every YAML version reads this as a string, quoted or not. */
     private static boolean isText(String value) {
         return value.length() > LONGEST_NUMBER || !NO_TEXT.matcher(value).matches();
     }
@@ -270,8 +272,8 @@ final class Yaml implements FormatRules {
     }
 
     /**
-     * The engine adds a line end to a block text that ends the value without one; other readers do not. Only there the end
-     * of such a text is no beginning of a line.
+     * Removes the line break that this parser, unlike others, appends to a block scalar when the input ends without
+     * one. That is the only case in which a block scalar ends at a column other than 0.
      */
     private static Event asReadElsewhere(Event event) {
         if (!(event instanceof ScalarEvent scalar)) {

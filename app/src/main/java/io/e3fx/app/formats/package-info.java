@@ -1,4 +1,4 @@
-/** What values are written in: telling it, checking it, laying it out anew, and the parts that get colours. Pure. */
+/** Format detection, validation, reformatting and syntax highlighting of values. Free of side effects. */
 @NullMarked
 package io.e3fx.app.formats;
 

@@ -10,15 +10,14 @@ import java.util.function.Supplier;
 import javafx.util.Subscription;
 
 /**
- * Work that may wait, done on virtual threads; its result comes back through the mailbox. The work reports failure as a
- * value: an exception that escapes it is a defect and goes to the thread's handler. Thread-safe.
+ * Runs blocking work on virtual threads and delivers the result through the mailbox. The work must return failures as
+ * values: an escaping exception is a bug and goes to the uncaught exception handler. Thread-safe.
  */
 public final class Background {
 
     private final Executor executor;
     private final FxMailbox mailbox;
 
-    /** Uses the executor for work and the mailbox for results. */
     public Background(Executor executor, FxMailbox mailbox) {
         this.executor = executor;
         this.mailbox = mailbox;
@@ -28,7 +27,7 @@ public final class Background {
         return mailbox.scheduler();
     }
 
-    /** Does the work elsewhere, then hands its result over on the FX thread. */
+    /** Runs the work in the background and passes its result to {@code done} on the FX thread. */
     public <T> void run(Supplier<T> work, Consumer<? super T> done) {
         executor.execute(() -> {
             T result = work.get();
@@ -37,9 +36,10 @@ public final class Background {
     }
 
     /**
-     * The same for one round of a poll.
+     * Runs one round of a poll in the background.
      *
-     * @param ended runs on the FX thread before {@code done}, and also after an exception, so that the next round can start
+     * @param ended runs on the FX thread before {@code done}, and also after an exception, so that the next round can
+     *     start
      */
     public <T> void poll(Supplier<T> work, Runnable ended, Consumer<? super T> done) {
         executor.execute(() -> {
@@ -58,9 +58,10 @@ public final class Background {
     }
 
     /**
-     * The same for work that can be given up. A failure of it, unless it was given up, goes to the thread's handler.
+     * Runs cancellable work in the background. An exception goes to the uncaught exception handler unless the work was
+     * cancelled.
      *
-     * @return gives it up: the work is interrupted, and its result is not handed over
+     * @return a handle that interrupts the work and discards its result
      */
     public <T> Subscription runInterruptibly(Callable<T> work, Consumer<? super T> done) {
         AtomicBoolean isWanted = new AtomicBoolean(true);
@@ -90,7 +91,6 @@ public final class Background {
         };
     }
 
-    /** Where results are delivered. */
     public FxMailbox mailbox() {
         return mailbox;
     }

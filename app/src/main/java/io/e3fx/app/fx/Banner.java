@@ -14,13 +14,13 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 
-/** A lasting remark on top of a pane, with what can be done about it. Hidden while there is none. */
+/** A persistent message with action buttons at the top of a pane. Hidden while there is no message. */
 public final class Banner extends HBox {
 
-    /** With less, words beside the buttons would be broken after each. */
+    /** Below this width, text beside the buttons would wrap after every word. */
     private static final double NARROW = 600;
 
-    /** How grave a remark is. */
+    /** The severity of a message. */
     public enum Tone {
         INFO,
         WARNING,
@@ -33,7 +33,6 @@ public final class Banner extends HBox {
     private final HBox buttons = new HBox();
     private final VBox words = new VBox(title, sentence);
 
-    /** A banner that is hidden. */
     public Banner() {
         getStyleClass().add("banner");
         setAlignment(Pos.CENTER_LEFT);
@@ -52,7 +51,7 @@ public final class Banner extends HBox {
         hide();
     }
 
-    /** Where there is little room the buttons stand below the words. */
+    /** Moves the buttons below the text when the banner is narrow. */
     private void arrange(boolean isNarrow) {
         Pane place = isNarrow ? words : this;
         if (!place.equals(buttons.getParent())) {
@@ -62,7 +61,6 @@ public final class Banner extends HBox {
         buttons.setAlignment(isNarrow ? Pos.CENTER_LEFT : Pos.CENTER_RIGHT);
     }
 
-    /** Says this. */
     public void say(Tone tone, String newTitle, String newSentence, Node... newButtons) {
         for (Tone each : Tone.values()) {
             Nodes.style(this, each.name().toLowerCase(Locale.ROOT), each == tone);
@@ -84,7 +82,6 @@ public final class Banner extends HBox {
         Nodes.show(this, true);
     }
 
-    /** Takes the remark away. */
     public void hide() {
         Nodes.show(this, false);
     }

@@ -2,17 +2,13 @@ package io.e3fx.app.fx;
 
 import javafx.util.StringConverter;
 
-/**
- * The names of choices in the user's language. Immutable.
- *
- * @param <T> what is chosen from
- */
+/** Converts enum constants to their names in the user's language. Immutable. */
 public final class ChoiceNames<T extends Enum<T>> extends StringConverter<T> {
 
     private final Texts texts;
     private final String prefix;
 
-    /** Names that the texts have under this prefix and the constant's name. */
+    /** Creates a converter whose bundle keys are the prefix followed by the constant's name. */
     public ChoiceNames(Texts texts, String prefix) {
         this.texts = texts;
         this.prefix = prefix;

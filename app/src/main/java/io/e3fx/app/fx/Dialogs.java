@@ -24,14 +24,17 @@ import javafx.stage.Modality;
 import javafx.stage.Screen;
 import javafx.stage.Window;
 
-/** Keeps dialogs as high as what is in them, and on the screen. */
+/** Creates dialogs, sizes them to their content, and keeps them on screen. */
 public final class Dialogs {
 
     private static final double MAX_BORDER_PIXELS = 12;
 
     private Dialogs() {}
 
-    /** A modal dialog. All are resizable: on GTK one that is not sometimes opens collapsed (JDK-8198761). */
+    /**
+     * Creates a modal dialog. It is resizable because on GTK a fixed-size dialog sometimes opens collapsed
+     * (JDK-8198761).
+     */
     public static Dialog<ButtonType> create(Window owner) {
         Dialog<ButtonType> dialog = new Dialog<>();
         dialog.initOwner(owner);
@@ -59,7 +62,7 @@ public final class Dialogs {
         };
     }
 
-    /** What a dialog is for, above its content. */
+    /** Creates the header that is shown above a dialog's content. */
     public static HBox head(Icon icon, String title) {
         StackPane picture = new StackPane(new IconView(icon));
         picture.getStyleClass().add("choice-picture");
@@ -69,7 +72,7 @@ public final class Dialogs {
         return head;
     }
 
-    /** The content of a dialog, which scrolls where the screen has no room for all of it. */
+    /** Wraps a dialog's content so that it scrolls if the screen is too small. */
     public static ScrollPane scrolling(Region content) {
         ScrollPane scroll = new ScrollPane(content);
         scroll.setFitToWidth(true);
@@ -78,7 +81,7 @@ public final class Dialogs {
         return scroll;
     }
 
-    /** Gives the dialog, if it is shown, the height that its content needs now. */
+    /** Adjusts the height of an open dialog to its current content. */
     public static void fit(Dialog<?> dialog) {
         if (!dialog.isShowing()) {
             return;
@@ -97,8 +100,9 @@ public final class Dialogs {
     }
 
     /**
-     * The height of the title bar and the borders. A scene follows a resized window only when the window manager has
-     * responded; until then their difference says nothing, and the bottom border is taken to be as wide as the left one.
+     * The height of the title bar and the borders. A scene follows a resized window only after the window manager has
+     * responded. Until then the difference in height is meaningless, so the bottom border is assumed to equal the left
+     * one.
      */
     private static double frameHeight(Scene scene) {
         double bottom = scene.getWindow().getHeight() - scene.getHeight() - scene.getY();

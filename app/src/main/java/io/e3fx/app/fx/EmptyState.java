@@ -10,10 +10,10 @@ import javafx.scene.layout.Region;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 
-/** What a pane shows when it has nothing: a glyph, what is so, what to do about it, and the buttons for that. */
+/** The placeholder of an empty pane: an icon, a title, a hint and action buttons. */
 public final class EmptyState extends VBox {
 
-    /** With less the glyph makes way for the words. */
+    /** Below this height, the icon is hidden to leave space for the text. */
     private static final double HEIGHT_WITH_PICTURE = 260;
 
     private final Label title = Nodes.label("", "empty-title");
@@ -21,7 +21,6 @@ public final class EmptyState extends VBox {
     private final StackPane picture = new StackPane();
     private final FlowPane buttons = new FlowPane();
 
-    /** Says nothing yet. */
     public EmptyState() {
         getStyleClass().add("empty-state");
         setAlignment(Pos.CENTER);
@@ -32,13 +31,12 @@ public final class EmptyState extends VBox {
         getChildren().addAll(picture, title, sentence, buttons);
     }
 
-    /** Changes the words and keeps the buttons, one of which may have the focus. */
+    /** Changes the text and keeps the buttons, one of which may have the focus. */
     public void rephrase(String newTitle, String newSentence) {
         title.setText(newTitle);
         sentence.setText(newSentence);
     }
 
-    /** Says this. */
     public void say(Icon icon, String newTitle, String newSentence, Node... newButtons) {
         picture.getChildren().setAll(new IconView(icon));
         rephrase(newTitle, newSentence);

@@ -6,18 +6,16 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Gathers items from any thread and hands all that have come to the FX thread at once, in their order. A
- * {@linkplain #calm calm} one hands over the first ones with the next pulse, then ten times a second at most.
- * When the reader can't keep up, {@link #add} waits: what fills the batch is slowed down, nothing is lost. Thread-safe.
- *
- * @param <T> what is gathered
+ * Collects items from any thread and delivers them to the FX thread in ordered batches. A {@linkplain #calm throttled}
+ * instance delivers the first batch on the next pulse, then at most ten per second. If the reader falls behind, {@link
+ * #add} blocks, so producers slow down and no item is lost. Thread-safe.
  */
 public final class FxBatch<T> {
 
-    /** So many items may wait: a thousand a second for as long as the window can hang without being given up. */
+    /** Holds a thousand items per second during a ten-second freeze, about as long as a user would wait. */
     static final int MOST_WAITING = 10_000;
 
-    /** Ten updates a second look immediate and leave nine tenths of the time to the person. */
+    /** Ten updates per second look immediate and leave the FX thread mostly free for input. */
     private static final Duration CALM_INTERVAL = Duration.ofMillis(100);
 
     private final FxMailbox mailbox;
@@ -34,17 +32,17 @@ public final class FxBatch<T> {
         this.lastNanos = mailbox.scheduler().nanoTime() - intervalNanos;
     }
 
-    /** Hands batches to the reader with each pulse. */
+    /** Creates an instance that delivers on every pulse. */
     public FxBatch(FxMailbox mailbox, Consumer<? super List<T>> reader) {
         this(mailbox, Duration.ZERO, reader);
     }
 
-    /** Hands batches to the reader ten times a second at most. */
+    /** Creates an instance that delivers at most ten times per second. */
     public static <T> FxBatch<T> calm(FxMailbox mailbox, Consumer<? super List<T>> reader) {
         return new FxBatch<>(mailbox, CALM_INTERVAL, reader);
     }
 
-    /** Adds one item; waits while there are too many, and lets the item go when the thread is interrupted meanwhile. */
+    /** Adds an item, blocking while the batch is full. Drops the item if the thread is interrupted while waiting. */
     public void add(T item) {
         long waitNanos;
         synchronized (this) {

@@ -11,8 +11,8 @@ import javafx.animation.AnimationTimer;
 import javafx.application.Platform;
 
 /**
- * Takes actions from any thread and runs them on the FX thread, all that have gathered at once for each pulse, in the
- * order they came: ten thousand events are one update of the screen. Thread-safe.
+ * Accepts actions from any thread and runs them in order on the FX thread. All pending actions run in one pulse, so ten
+ * thousand events cause one screen update. Thread-safe.
  */
 public final class FxMailbox {
 
@@ -22,21 +22,21 @@ public final class FxMailbox {
     private boolean scheduled;
 
     /**
-     * A mailbox with another clock than the screen's.
+     * Creates a mailbox with an injected pulse.
      *
-     * @param nextPulse is handed the delivery when something waits; must run it once, on the thread that reads
+     * @param nextPulse receives a delivery task when actions are pending; must run it once, on the consuming thread
      */
     public FxMailbox(Scheduler scheduler, Consumer<Runnable> nextPulse) {
         this.scheduler = scheduler;
         this.nextPulse = nextPulse;
     }
 
-    /** A mailbox that delivers with the next pulse of the screen. */
+    /** Creates a mailbox that delivers on the next JavaFX pulse. */
     public static FxMailbox onPulse() {
         return new FxMailbox(Scheduler.SYSTEM, delivery -> Platform.runLater(() -> new OneShot(delivery).start()));
     }
 
-    /** Runs the action on the FX thread, soon. */
+    /** Runs the action on the FX thread at the next pulse. */
     public void post(Runnable action) {
         boolean first;
         synchronized (waiting) {
@@ -49,7 +49,7 @@ public final class FxMailbox {
         }
     }
 
-    /** Runs the action on the FX thread after a while. */
+    /** Runs the action on the FX thread after the given delay. */
     public void postAfter(Duration wait, Runnable action) {
         scheduler.start("mailbox-delay", () -> {
             try {
@@ -75,7 +75,7 @@ public final class FxMailbox {
         batch.forEach(FxMailbox::run);
     }
 
-    /** A defect in one action must not swallow those behind it. */
+    /** An exception in one action must not prevent the later ones from running. */
     private static void run(Runnable action) {
         try {
             action.run();
@@ -85,7 +85,7 @@ public final class FxMailbox {
         }
     }
 
-    /** An animation of one frame. */
+    /** Runs an action once, on the next frame. */
     private static final class OneShot extends AnimationTimer {
         private final Runnable action;
 

@@ -6,25 +6,24 @@ import java.util.function.Consumer;
 import javafx.util.Subscription;
 
 /**
- * Work of which only the last one counts: when it is asked for anew, what is under way is interrupted and its result
- * dropped. Confined to the FX thread.
+ * Runs one background task at a time: a new task interrupts the previous one and discards its result. Confined to the
+ * FX thread.
  */
 public final class Latest {
 
     private final Background background;
     private Subscription underWay = Subscription.EMPTY;
 
-    /** Works in the background. */
     public Latest(Background background) {
         this.background = background;
     }
 
-    /** Does this, and nothing that was asked for before. */
+    /** Cancels the previous task and starts this one. */
     public <T> void run(Callable<T> work, Consumer<? super T> done) {
         run(Duration.ZERO, work, done);
     }
 
-    /** Does this when nothing else has been asked for during the quiet time. */
+    /** Starts the task after the {@code quiet} period, unless another task replaces it first. */
     public <T> void run(Duration quiet, Callable<T> work, Consumer<? super T> done) {
         cancel();
         underWay = background.runInterruptibly(
@@ -40,7 +39,6 @@ public final class Latest {
                 });
     }
 
-    /** Gives up what is under way. */
     public void cancel() {
         underWay.unsubscribe();
         underWay = Subscription.EMPTY;

@@ -21,18 +21,18 @@ import javafx.scene.shape.Rectangle;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Shows the lines in sight of a list of any length. All are of the same height, which the style {@code -e3-line-height}
- * says, so nothing here depends on how many there are; the toolkit's own lists look at each line before the first one in
- * sight. Confined to the FX thread.
+ * A virtualized list of any length. All lines have the height set by the CSS property {@code -e3-line-height}, so the
+ * cost does not depend on their number; JavaFX's own lists visit every line above the first visible one. Confined to
+ * the FX thread.
  *
- * @param <C> what shows a line
+ * @param <C> the cell type
  */
 public abstract class LineFlow<C extends Region> extends Region {
 
     private static final double PREFERRED_WIDTH = 250;
     private static final double PREFERRED_HEIGHT = 400;
 
-    /** How high a line is where no style says it. */
+    /** The line height if CSS sets none. */
     private static final double LINE_HEIGHT = 28;
 
     private static final StyleablePropertyFactory<LineFlow<?>> STYLES =
@@ -50,8 +50,7 @@ public abstract class LineFlow<C extends Region> extends Region {
 
     private boolean isSettingBar;
 
-    /** A list that takes the focus. */
-    // What gets to know of it here asks it for nothing before it is in a window.
+    // The objects that receive "this" here do not use it before it is in a window.
     @SuppressWarnings("this-escape")
     protected LineFlow() {
         styledHeight = STYLES.createStyleableNumberProperty(
@@ -69,28 +68,28 @@ public abstract class LineFlow<C extends Region> extends Region {
                 scrollTo(value.doubleValue() * mostTop());
             }
         });
-        // What is done with the bar means nothing to the lines beside it.
+        // Mouse events on the scroll bar must not reach the list's handlers.
         bar.addEventHandler(MouseEvent.ANY, MouseEvent::consume);
         addEventHandler(ScrollEvent.SCROLL, this::scrolled);
         addEventHandler(MouseEvent.MOUSE_PRESSED, _ -> requestFocus());
     }
 
-    /** How many lines there are. */
     protected abstract int lineCount();
 
-    /** Makes what shows one line at a time. */
+    /** Creates a reusable cell. */
     protected abstract C newCell();
 
-    /** Lets the cell show the line at this place. */
+    /** Updates the cell to show the line at the given index. */
     protected abstract void fill(C cell, int place);
 
-    /** Called before lines are laid out, the size being known. */
+    /** Called before the lines are laid out, once the size is known. */
     protected void aboutToLayOut() {}
 
-    /** Tells that the lines are others; the first one in sight that is still there stays where it is.
+    /**
+     * Updates the list after its lines have changed. The first visible line that still exists keeps its position on
+     * screen.
      *
-     * @param countBefore how many lines there were
-     * @param placeNow where the line of a place before is now; less than 0 if it is gone
+     * @param placeNow maps a line's old index to its new one, or to a negative number if it was removed
      */
     protected final void linesChanged(int countBefore, IntUnaryOperator placeNow) {
         int first = (int) (top / lineHeight);
@@ -108,7 +107,7 @@ public abstract class LineFlow<C extends Region> extends Region {
         }
     }
 
-    /** Scrolls until the line is in sight, a third from above when it was far away. */
+    /** Scrolls the line into view. A line that was far off screen is placed a third of the way down. */
     protected final void bringIntoSight(int place) {
         double from = place * lineHeight;
         double bottom = top + getHeight();
@@ -123,42 +122,40 @@ public abstract class LineFlow<C extends Region> extends Region {
         scrollTo(next);
     }
 
-    /** Scrolls by so many pixels. */
     public final void scrollBy(double pixels) {
         scrollTo(top + pixels);
     }
 
-    /** How many whole lines are in sight. */
+    /** The number of whole lines that fit in the viewport; at least 1. */
     public final int inSight() {
         return Math.max(1, (int) (getHeight() / lineHeight));
     }
 
-    /** The place of the line at this height; that of a line that is not there when it is below the last one. */
+    /** The index of the line at this y coordinate. Out of range if {@code y} is below the last line. */
     protected final int placeAt(double y) {
         return Math.max(0, (int) ((top + y) / lineHeight));
     }
 
-    /** How high a line is. */
     protected final double lineHeight() {
         return lineHeight;
     }
 
-    /** How much of the width the scroll bar takes; nothing while all lines are in sight. */
+    /** The width of the scroll bar; 0 while all lines are visible. */
     public final ReadOnlyDoubleProperty barWidthProperty() {
         return barWidth.getReadOnlyProperty();
     }
 
-    /** Shows anew what is in sight. */
+    /** Redraws the visible lines. */
     public final void refresh() {
         requestLayout();
     }
 
-    /** The cells in sight. */
+    /** The visible cells. */
     public final List<C> cells() {
         return cells.stream().filter(Region::isVisible).toList();
     }
 
-    /** The cells in sight; none while the list or one of its parents is hidden. */
+    /** The visible cells; none while the list or one of its ancestors is hidden. */
     public final List<C> showingCells() {
         for (Node node = this; node != null; node = node.getParent()) {
             if (!node.isVisible()) {
@@ -168,7 +165,7 @@ public abstract class LineFlow<C extends Region> extends Region {
         return getScene() == null ? List.of() : cells();
     }
 
-    /** Its own layout is all that changes: the window around it is left alone. */
+    /** Marks only this list for layout, not its ancestors. */
     @Override
     public final void requestLayout() {
         setNeedsLayout(true);
@@ -224,7 +221,6 @@ public abstract class LineFlow<C extends Region> extends Region {
         };
     }
 
-    /** What a style sheet may say of it. */
     public static List<CssMetaData<? extends Styleable, ?>> getClassCssMetaData() {
         return STYLES.getCssMetaData();
     }
@@ -234,7 +230,7 @@ public abstract class LineFlow<C extends Region> extends Region {
         return getClassCssMetaData();
     }
 
-    /** The same line stays the first one; a line takes whole pixels, so that its text is sharp. */
+    /** Keeps the same line at the top. The height is rounded to whole pixels to keep text sharp. */
     private void changeHeight() {
         double next = Math.max(1, Math.rint(styledHeight.getValue().doubleValue()));
         top = top / lineHeight * next;

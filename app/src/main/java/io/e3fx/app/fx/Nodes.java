@@ -16,12 +16,11 @@ import javafx.scene.layout.Pane;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 
-/** Makes the small controls that every page is built of, all with their accessible names. */
+/** Factories for the small controls that all pages use, with their accessible names. */
 public final class Nodes {
 
     private Nodes() {}
 
-    /** A label of these style classes. */
     public static Label label(String text, String... styleClasses) {
         Label label = new Label(text);
         label.getStyleClass().addAll(styleClasses);
@@ -36,7 +35,6 @@ public final class Nodes {
         return label;
     }
 
-    /** A button with a glyph and a text. */
     public static Button button(Icon icon, String text, Runnable action, String... styleClasses) {
         Button button = new Button(text, new IconView(icon));
         button.setOnAction(_ -> action.run());
@@ -45,13 +43,13 @@ public final class Nodes {
         return button;
     }
 
-    /** A button with a glyph alone; the name is its tooltip and its accessible name. */
+    /** An icon-only button; {@code name} is its tooltip and its accessible name. */
     public static Button iconButton(Icon icon, String name, Runnable action, String... styleClasses) {
         Button button = button(icon, "", action, styleClasses);
         button.setContentDisplay(ContentDisplay.GRAPHIC_ONLY);
         button.getStyleClass().addAll("button-icon", "flat");
         button.setAccessibleText(name);
-        // Made when it is wanted: a page has dozens, each with a scene of its own.
+        // Created lazily: a page has dozens of tooltips, each with its own scene.
         button.setOnMouseEntered(_ -> {
             if (button.getTooltip() == null) {
                 button.setTooltip(new Tooltip(name));
@@ -77,14 +75,14 @@ public final class Nodes {
         return item;
     }
 
-    /** What pushes its neighbours in a row apart. */
+    /** A region that fills the free width of an {@code HBox}. */
     public static Region spacer() {
         Region spacer = new Region();
         HBox.setHgrow(spacer, Priority.ALWAYS);
         return spacer;
     }
 
-    /** Shows the node, and gives it room, only while the condition holds. */
+    /** Makes the node visible and managed only while the condition holds. */
     public static <T extends Node> T shownWhen(T node, ObservableValue<Boolean> condition) {
         node.visibleProperty().bind(condition);
         node.managedProperty().bind(condition);
@@ -92,8 +90,8 @@ public final class Nodes {
     }
 
     /**
-     * Gives the node a style class, or takes it away. The toolkit looks up all styles below a node anew when its classes
-     * are touched; here that is only when they change.
+     * Adds or removes a style class, but only if that is a change: JavaFX restyles the whole subtree whenever the list
+     * of classes is modified.
      */
     public static void style(Node node, String name, boolean isWanted) {
         boolean has = node.getStyleClass().contains(name);
@@ -105,8 +103,8 @@ public final class Nodes {
     }
 
     /**
-     * Puts the parts into a pane. Those that are hidden now come to their place when they are first shown: the toolkit looks
-     * up the styles of hidden ones too, and most of what a page has is seldom seen.
+     * Adds the parts to a pane, deferring each hidden part until it is first shown. JavaFX styles hidden nodes too, and
+     * most parts of a page are rarely visible.
      */
     public static void fill(Pane pane, Node... parts) {
         List<Node> order = List.of(parts);
@@ -124,7 +122,7 @@ public final class Nodes {
         }
     }
 
-    /** Shows the node, and gives it room, or not. */
+    /** Sets whether the node is visible and managed. */
     public static void show(Node node, boolean isShown) {
         node.setVisible(isShown);
         node.setManaged(isShown);

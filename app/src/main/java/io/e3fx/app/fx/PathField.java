@@ -13,7 +13,7 @@ import javafx.stage.DirectoryChooser;
 import javafx.stage.FileChooser;
 import javafx.stage.Window;
 
-/** The path of a file or folder, typed or chosen. */
+/** A field for the path of a file or folder, which can be typed or picked in a chooser. */
 public final class PathField extends HBox {
 
     private final TextField typed = new TextField();
@@ -31,7 +31,7 @@ public final class PathField extends HBox {
         return typed;
     }
 
-    /** Adds a button that asks for it in the system's way. */
+    /** Adds a button that opens a system file chooser. */
     public void addChooser(String name, Runnable choose) {
         Button button = Nodes.button(Icon.DIRECTORY_OPEN, texts.get(name), choose);
         button.setMinWidth(Button.USE_PREF_SIZE);
@@ -46,7 +46,7 @@ public final class PathField extends HBox {
         take(new DirectoryChooser().showDialog(owner));
     }
 
-    /** Asks where to write; the system asks whether to replace what is there. */
+    /** Shows the system's Save dialog, which asks before replacing an existing file. */
     public Optional<Path> saveFile(Window owner) {
         FileChooser chooser = new FileChooser();
         path().map(Path::getFileName).ifPresent(name -> chooser.setInitialFileName(name.toString()));
@@ -61,7 +61,7 @@ public final class PathField extends HBox {
         return path();
     }
 
-    /** The path, if it is a whole one. */
+    /** The entered path, if it is valid, absolute and not a root. */
     public Optional<Path> path() {
         try {
             Path path = Path.of(typed.getText().strip());

@@ -16,8 +16,8 @@ import javafx.scene.layout.VBox;
 import javafx.stage.Window;
 
 /**
- * A dialog that sends a request and stays open until that is answered: the button of the action is named by what it
- * does, and what is wrong is said in the dialog.
+ * A dialog that sends a request and stays open until the response arrives. Its button is labelled with the action, and
+ * errors are shown inline.
  */
 public abstract class RequestDialog {
 
@@ -33,7 +33,7 @@ public abstract class RequestDialog {
         this(owner, icon, title, new ButtonType(action, ButtonBar.ButtonData.OK_DONE), cancel);
     }
 
-    /** The events that lead to a subclass come once it is shown. */
+    /** The event handlers call subclass methods only after the dialog is shown. */
     @SuppressWarnings("this-escape")
     protected RequestDialog(Window owner, Icon icon, String title, ButtonType actionType, String cancelText) {
         ButtonType cancelType = new ButtonType(cancelText, ButtonBar.ButtonData.CANCEL_CLOSE);
@@ -53,7 +53,7 @@ public abstract class RequestDialog {
         action.setId("dialog-action");
         cancel.setId("dialog-cancel");
         action.getStyleClass().add(Styles.ACCENT);
-        // Buttons of one size keep it when the text of one becomes longer.
+        // A button with a uniform size would not grow when its text gets longer.
         ButtonBar.setButtonUniformSize(action, false);
         dialog.getDialogPane().addEventFilter(KeyEvent.KEY_PRESSED, press -> {
             if (press.getCode() == KeyCode.ENTER && press.isShortcutDown() && !action.isDisabled()) {
@@ -72,7 +72,7 @@ public abstract class RequestDialog {
         setDestructive(true);
     }
 
-    /** The same for an action whose effect depends on the dialog's input. */
+    /** Sets whether the action destroys data, for dialogs in which that depends on the input. */
     protected final void setDestructive(boolean destroys) {
         isDestructive = destroys;
         action.setDefaultButton(!destroys);
@@ -108,22 +108,22 @@ public abstract class RequestDialog {
         focus(firstFocus());
     }
 
-    /** What has the focus when the dialog appears; Cancel takes the place of a destructive action. */
+    /** The control that has the initial focus. Cancel is focused instead of a destructive action. */
     protected Node firstFocus() {
         return action;
     }
 
-    /** The Cancel button, which has the focus where one key press must not destroy data. */
+    /** The Cancel button, which gets the focus when a single key press must not destroy data. */
     protected final Node cancelButton() {
         return cancel;
     }
 
-    /** Does this when the dialog is gone, however it went. */
+    /** Runs the action when the dialog closes for any reason. */
     protected final void onClosed(Runnable action) {
         dialog.setOnHidden(_ -> action.run());
     }
 
-    /** Gives it room for lines of code. */
+    /** Makes the dialog wide enough for lines of code. */
     protected final void widen() {
         addStyleClass("wide");
     }
@@ -132,7 +132,7 @@ public abstract class RequestDialog {
         dialog.getDialogPane().getStyleClass().add(name);
     }
 
-    /** Gives the window the size that its content needs now. */
+    /** Resizes the dialog to its current content. */
     protected final void fit() {
         Dialogs.fit(dialog);
     }
@@ -160,7 +160,7 @@ public abstract class RequestDialog {
         dialog.close();
     }
 
-    /** Says what is wrong; the action is possible again. */
+    /** Shows an error message and re-enables the action button. */
     protected final void refuse(String sentence) {
         action.setDisable(false);
         problem.setText(sentence);
@@ -168,6 +168,6 @@ public abstract class RequestDialog {
         fit();
     }
 
-    /** Checks what was put in and sends the request, then closes or refuses. */
+    /** Validates the input and sends the request, then closes the dialog or shows an error. */
     protected abstract void send();
 }

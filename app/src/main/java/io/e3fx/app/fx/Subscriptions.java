@@ -4,12 +4,11 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import javafx.util.Subscription;
 
-/** Collects what must be undone when its owner closes; undone in reverse order. Confined to the FX thread. */
+/** Collects subscriptions and cancels them in reverse order when closed. Confined to the FX thread. */
 public final class Subscriptions implements AutoCloseable {
 
     private final Deque<Subscription> opened = new ArrayDeque<>();
 
-    /** Keeps one more. */
     public void add(Subscription subscription) {
         opened.push(subscription);
     }

@@ -6,18 +6,18 @@ import java.util.function.Consumer;
 import javafx.scene.control.Label;
 import javafx.stage.Window;
 
-/** Says what will happen before it does, and why it could not. */
+/** Asks the user to confirm an action, runs it, and shows the error if it fails. */
 public final class SureDialog extends RequestDialog {
 
     /**
-     * What is asked. Immutable.
+     * The content of the dialog. Immutable.
      *
-     * @param sentence what happens, and why one would want it
-     * @param action the button that has it done
+     * @param sentence explains the effect and purpose of the action
+     * @param action the label of the confirm button
      */
     public record Question(Icon icon, String title, String sentence, String action, Tone tone) {}
 
-    /** What is at stake. */
+    /** Whether the action is destructive. */
     public enum Tone {
         /** Nothing is lost. */
         CALM,
@@ -25,7 +25,7 @@ public final class SureDialog extends RequestDialog {
         DANGER
     }
 
-    /** What is done; it tells on the FX thread what went wrong, if anything did. */
+    /** The confirmed action. It calls {@code done} on the FX thread with an error message, or with empty on success. */
     @FunctionalInterface
     public interface Work {
         void begin(Consumer<Optional<String>> done);
@@ -33,7 +33,6 @@ public final class SureDialog extends RequestDialog {
 
     private final Work work;
 
-    /** Asks. */
     public SureDialog(Window owner, Question question, Texts texts, Work work) {
         super(owner, question.icon(), question.title(), question.action(), texts.get("cancel"));
         this.work = work;

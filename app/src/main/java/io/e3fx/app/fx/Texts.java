@@ -9,13 +9,12 @@ import java.util.ResourceBundle;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The texts of the window in the user's language. Immutable. */
+/** The app's UI text in the user's language. Immutable. */
 public final class Texts {
 
     private final ResourceBundle bundle;
     private final List<String> suffixes;
 
-    /** Texts of one bundle. */
     public Texts(ResourceBundle bundle) {
         this(bundle, List.of());
     }
@@ -33,16 +32,16 @@ public final class Texts {
                 ResourceBundle.Control.getNoFallbackControl(ResourceBundle.Control.FORMAT_PROPERTIES)));
     }
 
-    /** Texts that prefer the entry {@code NAME.VARIANT} to what these texts have for {@code NAME}. */
+    /** Returns texts that look up {@code NAME.VARIANT} first and fall back to these texts. */
     public Texts variant(String name) {
         return new Texts(
                 bundle, Stream.concat(Stream.of("." + name), suffixes.stream()).toList());
     }
 
     /**
-     * The text of this name with its places filled.
+     * Returns the named text with its placeholders filled in.
      *
-     * @throws MissingResourceException if there is none
+     * @throws MissingResourceException if there is no such text
      */
     public String get(String name, Object... arguments) {
         String pattern = bundle.getString(suffixes.stream()
@@ -55,17 +54,17 @@ public final class Texts {
                 : new MessageFormat(pattern, Locale.getDefault(Locale.Category.FORMAT)).format(arguments);
     }
 
-    /** These sentences, without the empty ones, one after the other as the language writes them. */
+    /** Joins the non-empty sentences with the language's sentence separator. */
     public String join(String... sentences) {
         return join(Stream.of(sentences));
     }
 
-    /** These sentences, without the empty ones, one after the other as the language writes them. */
+    /** Joins the non-empty sentences with the language's sentence separator. */
     public String join(Stream<String> sentences) {
         return sentences.filter(sentence -> !sentence.isEmpty()).collect(Collectors.joining(get("sentences.between")));
     }
 
-    /** A whole number as {@link #get} writes it in a text: {@code 1,204}, by the system's settings. */
+    /** Formats an integer for the system locale, as {@link #get} does: {@code 1,204}. */
     public static String number(long number) {
         return NumberFormat.getIntegerInstance(Locale.getDefault(Locale.Category.FORMAT))
                 .format(number);

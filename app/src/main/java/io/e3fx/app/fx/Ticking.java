@@ -6,8 +6,8 @@ import java.util.Optional;
 import javafx.application.Platform;
 
 /**
- * Runs an action at intervals. While any animation of the toolkit runs, be it one that does something each second, the
- * toolkit makes sixty frames a second; this lets it rest. Confined to the FX thread.
+ * Runs an action periodically and lets JavaFX idle in between. An animation would make it render sixty frames per
+ * second, however long the interval. Confined to the FX thread.
  */
 public final class Ticking {
 
@@ -16,7 +16,7 @@ public final class Ticking {
     private final Runnable action;
     private Optional<Thread> clock = Optional.empty();
 
-    /** Rests until {@link #play()}. */
+    /** Creates a stopped timer; {@link #play()} starts it. */
     public Ticking(Scheduler scheduler, Duration interval, Runnable action) {
         this.scheduler = scheduler;
         this.interval = interval;
@@ -30,7 +30,6 @@ public final class Ticking {
         }
     }
 
-    /** Runs it no more. */
     public void stop() {
         clock.ifPresent(Thread::interrupt);
         clock = Optional.empty();
@@ -48,7 +47,7 @@ public final class Ticking {
                 });
             }
         } catch (InterruptedException _) {
-            // It was stopped.
+            // Interrupted by stop().
         }
     }
 }

@@ -5,17 +5,20 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Times to live as people type them. Stateless. */
+/** Parses a TTL entered by the user. Stateless. */
 public final class TtlText {
 
-    /** About 31 years: more is meant to be for ever. */
+    /** About 31 years; anything longer amounts to no expiry. */
     private static final long MOST_SECONDS = 999_999_999;
 
     private static final Pattern PART = Pattern.compile("(\\d{1,9})(?!\\d)\\s*(s|min|m|h|d)?\\s*");
 
     private TtlText() {}
 
-    /** {@code 90}, {@code 90 s}, {@code 5 min}, {@code 1 h 30 min}, {@code 2d}; absent when it is none of these. */
+    /**
+     * Parses {@code 90}, {@code 90 s}, {@code 5 min}, {@code 1 h 30 min} or {@code 2d}. Returns empty if the text is
+     * invalid.
+     */
     public static Optional<Duration> parse(String typed) {
         String text = typed.strip();
         Matcher part = PART.matcher(text);

@@ -1,4 +1,7 @@
-/** The bridge between threads: work off the FX thread, its results delivered once for each pulse. Knows no feature. */
+/**
+ * JavaFX support that depends on no feature: background work with results delivered once per pulse, and shared
+ * controls.
+ */
 @NullMarked
 package io.e3fx.app.fx;
 

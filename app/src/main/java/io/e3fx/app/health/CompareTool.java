@@ -18,13 +18,11 @@ public final class CompareTool implements Tool {
     /** Compares the selected key. */
     public static final AppCommand OPEN = new AppCommand("compareMembers", Icon.CLUSTER, AppCommand.Place.MARK);
 
-    /** Its menu entries. */
     public static final List<AppCommand> COMMANDS = List.of(OPEN);
 
     private final Page page;
     private final CompareViewModel model;
 
-    /** For the members of this page's cluster. */
     public CompareTool(Page page, MembersViewModel members, MemberReads reads) {
         this.page = page;
         this.model = new CompareViewModel(

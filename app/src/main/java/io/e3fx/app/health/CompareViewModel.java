@@ -19,7 +19,7 @@ import java.util.function.Supplier;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 
-/** One key as each member has it, refreshed while it is shown. Confined to the FX thread. */
+/** Each member's copy of one key, refreshed while it is shown. Confined to the FX thread. */
 final class CompareViewModel {
 
     private static final Duration INTERVAL = Duration.ofSeconds(2);

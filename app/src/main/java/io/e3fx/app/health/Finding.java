@@ -13,9 +13,9 @@ sealed interface Finding {
         /** Requests fail, or soon will. Shown on every page. */
         CRITICAL,
         WARNING,
-        /** Not a problem, but nothing is known. */
+        /** The check could not be made, which is not a problem in itself. */
         UNCHECKED,
-        /** Neither a problem nor a gap. */
+        /** For information only. */
         INFO
     }
 
@@ -80,7 +80,7 @@ sealed interface Finding {
     /** A member follows the leader, but is this many Raft entries behind. */
     record Lagging(String member, long entries) implements Finding {}
 
-    /** So many elections within {@link HealthHistory#ELECTION_WINDOW}. */
+    /** There were {@code count} elections within {@link HealthHistory#ELECTION_WINDOW}. */
     record FrequentElections(int count) implements Finding {}
 
     /** The certificates of these members expire soon, the first one at this time. */
@@ -97,7 +97,7 @@ sealed interface Finding {
         }
     }
 
-    /** What can remain unknown. */
+    /** The checks whose result can be unknown. */
     enum Check {
         /** Everything, because no member responds. */
         MEMBERS,
@@ -108,7 +108,7 @@ sealed interface Finding {
         QUOTA,
         LAG,
         CERTIFICATE,
-        /** Quotas and certificates, until the first probe has ended. */
+        /** Quotas and certificates, until the first probe has finished. */
         PENDING
     }
 }

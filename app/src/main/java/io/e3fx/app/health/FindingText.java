@@ -9,9 +9,9 @@ import java.time.format.DateTimeFormatter;
 import java.util.List;
 
 /**
- * A finding in words.
+ * The display text of a finding.
  *
- * @param cause the same while the details of a finding change
+ * @param cause an identifier that is stable while the details of the finding change
  * @param offersReclaim whether reclaiming space is a remedy
  */
 record FindingText(String cause, Finding.Severity severity, String title, String remedy, boolean offersReclaim) {
@@ -59,7 +59,7 @@ record FindingText(String cause, Finding.Severity severity, String title, String
         };
     }
 
-    /** Whether it is a check that was not possible on a cluster that is known to have a leader. */
+    /** Whether this is only a skipped check on a cluster that is known to have a leader. */
     boolean isMinorGap() {
         return severity == Finding.Severity.UNCHECKED
                 && !List.of("unchecked." + Finding.Check.MEMBERS, "unchecked." + Finding.Check.LEADER)

@@ -10,10 +10,10 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * What health checks need of earlier polls.
+ * The data that health checks need from earlier polls.
  *
- * @param leaderlessSince since when members respond and none has a leader
- * @param raftTerm the last term that had a leader; 0: none was seen
+ * @param leaderlessSince when the responding members were first seen without a leader
+ * @param raftTerm the last term that had a leader, or 0 if none was seen
  * @param elections when new terms with a leader were first seen
  * @param progress the cluster's Raft index at recent polls, oldest first
  */
@@ -54,7 +54,7 @@ record HealthHistory(
                 List.copyOf(indexes));
     }
 
-    /** The Raft index that a member which keeps up has reached by now; absent after too few polls. */
+    /** The Raft index that a member must have reached not to count as lagging; empty until there are enough polls. */
     OptionalLong dueRaftIndex(Instant now) {
         return progress.stream()
                 .limit(1)

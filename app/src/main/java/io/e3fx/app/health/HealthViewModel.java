@@ -49,7 +49,7 @@ public final class HealthViewModel {
         return banners.get().stream().findFirst().map(FindingText::title);
     }
 
-    /** Takes a poll of the members, and the state of the watch at that time. */
+    /** Updates the findings from a poll of the members and the current connection status. */
     public void accept(ClusterView cluster, ConnectionStatus status) {
         Instant now = clock.instant();
         history = history.after(cluster, now);

@@ -22,10 +22,10 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * All that is known of a cluster's health; {@link #findings} is a pure function of it.
+ * The inputs of the health checks; {@link #findings} is a pure function of them.
  *
  * @param history includes this poll
- * @param facts by member ID; without an entry until a member was probed
+ * @param facts by member ID; a member has no entry until it has been probed
  * @param isQuorumDenied whether the cluster rejects linearizable reads for lack of a quorum
  */
 record Observations(

@@ -28,9 +28,9 @@ public final class OverviewTool implements Tool {
     private final Subscriptions subscriptions = new Subscriptions();
 
     /**
-     * Creates it for the cluster of this page.
+     * Creates the tool.
      *
-     * @param selectLog selects the member of this name in the logs section
+     * @param selectLog selects the named member in the Logs section
      */
     public OverviewTool(Page page, MembersViewModel members, HealthViewModel health, Consumer<String> selectLog) {
         this.page = page;

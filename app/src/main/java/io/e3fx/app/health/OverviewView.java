@@ -11,7 +11,10 @@ import javafx.scene.control.ScrollPane;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.VBox;
 
-/** Health, then the topology. Health has a fixed size, so that a new finding moves no Kill button under the pointer. */
+/**
+ * The health findings and the topology. The findings have a fixed size, so a new one cannot move a Kill button under
+ * the pointer.
+ */
 final class OverviewView extends BorderPane {
 
     private static final double MIN_WIDTH_SIDE_BY_SIDE = 1100;
@@ -36,7 +39,7 @@ final class OverviewView extends BorderPane {
         widthProperty()
                 .map(width -> width.doubleValue() > 0 && width.doubleValue() < MIN_WIDTH_SIDE_BY_SIDE)
                 .subscribe(isNarrow -> {
-                    // First among the children, and so in the order of the Tab key.
+                    // Re-add the children so that the findings come first in the Tab order.
                     setCenter(null);
                     setLeft(null);
                     setTop(isNarrow ? scroll : null);

@@ -21,7 +21,7 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 
-/** A key as one member has it. */
+/** Shows one member's copy of a key. */
 final class ReplicaCard extends VBox {
 
     private static final int MAX_SHOWN_BYTES = 8 * 1024;

@@ -1,4 +1,4 @@
-/** The health of a cluster: findings with their remedies, and one key as each member has it. */
+/** Cluster health: findings with their remedies, and a comparison of one key across members. */
 @NullMarked
 package io.e3fx.app.health;
 

@@ -19,7 +19,7 @@ sealed interface DeletedValues {
     /** etcd's default {@code --max-txn-ops}. */
     int MAX_BATCH_KEYS = 128;
 
-    /** A larger value is read by itself. */
+    /** A larger value gets a request of its own. */
     int MAX_BATCH_BYTES = 2 << 20;
 
     /** All keys were read. */

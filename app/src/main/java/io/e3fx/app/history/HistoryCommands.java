@@ -22,7 +22,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 
-/** What keys of one cluster were, and bringing it back. Confined to the FX thread. */
+/** Commands that show and restore earlier versions of one cluster's keys. Confined to the FX thread. */
 public final class HistoryCommands {
 
     private final Page page;
@@ -31,9 +31,9 @@ public final class HistoryCommands {
     private final JournaledKeys access;
 
     /**
-     * For the cluster of this page.
+     * Creates the commands for the page's cluster.
      *
-     * @param access remembers what is brought back
+     * @param access records each restore in the journal
      */
     public HistoryCommands(Page page, OperationCommands operations, JournaledKeys access) {
         this.page = page;
@@ -42,19 +42,18 @@ public final class HistoryCommands {
         this.access = access;
     }
 
-    /** Lets the menu do this. */
     public void register(CommandTable table) {
         table.on(AppCommand.HISTORY, this::showVersions)
                 .on(AppCommand.DELETED, () -> showDeleted(cluster.chosenDirectory()))
                 .on(AppCommand.BROWSE_REVISION, this::browse);
     }
 
-    /** Whether the cluster tells what its keys were. */
+    /** Whether the cluster provides key history. */
     public boolean isKept() {
         return cluster.session().past().isPresent();
     }
 
-    /** Of a directory it is what was deleted in it. */
+    /** Shows the selected key's versions or, for a directory, its deleted keys. */
     private void showVersions() {
         Optional<Key> chosen = cluster.keys().selectedProperty().get();
         if (chosen.filter(path -> !cluster.isDirectory(path)).isEmpty()) {

@@ -28,10 +28,10 @@ import javafx.scene.control.TextArea;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 
-/** The versions of a key, what makes each of them the one that is there now, and a way back to it. */
+/** Lists the versions of a key, compares each with the current value, and restores the selected one. */
 final class HistoryDialog extends PastDialog<PastKeys.Changes> {
 
-    /** More of a value would make the dialog slow. */
+    /** Showing more would make the dialog slow. */
     private static final int SHOWN_CHARACTERS = 20_000;
 
     private final Key key;
@@ -45,10 +45,10 @@ final class HistoryDialog extends PastDialog<PastKeys.Changes> {
     private final Label leaseNote;
 
     /**
-     * Reads the versions.
+     * Starts reading the versions.
      *
-     * @param access writes the one that shall come back
-     * @param broughtBack done after that
+     * @param access writes the restored version
+     * @param broughtBack called after a successful restore
      */
     HistoryDialog(Page page, Key key, PastKeys past, PastRevisions revisions, KeyAccess access, Runnable broughtBack) {
         super(page, "history", key, maxRevisions -> past.versions(key, maxRevisions));

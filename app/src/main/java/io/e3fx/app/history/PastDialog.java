@@ -87,7 +87,7 @@ abstract class PastDialog<R> extends RequestDialog {
     abstract void show(R result);
 
     /**
-     * Says what was searched.
+     * Shows which revisions were searched.
      *
      * @param about a sentence about the result, or empty
      * @param isCut whether the result has reached its limit, so that looking further back would add nothing
@@ -107,7 +107,7 @@ abstract class PastDialog<R> extends RequestDialog {
         action().setDisable(true);
     }
 
-    /** Opens the tree at a revision above this dialog. */
+    /** Opens the revision browser on top of this dialog. */
     final void browse(PastRevisions revisions, Key key, long revision) {
         new RevisionDialog(content().getScene().getWindow(), page, revisions, key).open(revision);
     }
@@ -116,7 +116,7 @@ abstract class PastDialog<R> extends RequestDialog {
         return page.text(name, arguments);
     }
 
-    /** Cancels what is in progress when the dialog has closed. */
+    /** Cancels pending work when the dialog closes. */
     void end() {
         latest.cancel();
     }

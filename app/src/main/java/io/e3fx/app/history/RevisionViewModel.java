@@ -31,7 +31,6 @@ import javafx.util.Subscription;
  */
 final class RevisionViewModel implements AutoCloseable {
 
-    /** What is shown. */
     sealed interface State {
         /** The revision that the user asked for; 0 until the current one is known. */
         long revision();

@@ -1,4 +1,4 @@
-/** What keys were, and making them so again, as far as the cluster keeps that. */
+/** Browsing and restoring earlier versions of keys, as far back as the cluster's history goes. */
 @NullMarked
 package io.e3fx.app.history;
 

@@ -14,7 +14,7 @@ import javafx.scene.Node;
 import javafx.scene.control.Label;
 import org.jspecify.annotations.Nullable;
 
-/** One row of a directory's table: name, a glance at the value, time to live, index of the last change. */
+/** One row of a directory's table: name, value preview, TTL and mod revision. */
 final class ChildRow extends ColumnsLine {
 
     private static final PseudoClass SELECTED = PseudoClass.getPseudoClass("selected");

@@ -13,7 +13,7 @@ import javafx.scene.input.KeyEvent;
 import javafx.scene.input.MouseEvent;
 import org.jspecify.annotations.Nullable;
 
-/** The children of a directory, of which one is chosen and can be opened. Confined to the FX thread. */
+/** A table of a directory's children, in which one row can be selected and opened. Confined to the FX thread. */
 final class ChildTable extends LineFlow<ChildRow> {
 
     private final Texts texts;
@@ -44,13 +44,12 @@ final class ChildTable extends LineFlow<ChildRow> {
         linesChanged(before.size(), place -> next.indexOf(before.get(place).key()));
     }
 
-    /** Takes other widths of the columns. */
     void use(ColumnWidths next) {
         columns = next;
         refresh();
     }
 
-    /** Times to live run down. */
+    /** Updates the TTL countdowns. */
     void tick() {
         if (cells().stream()
                 .flatMap(row -> row.entry().stream())

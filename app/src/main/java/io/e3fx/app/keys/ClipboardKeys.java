@@ -5,10 +5,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Keys and directories that are dragged, or wait to be pasted. Immutable.
+ * Keys and directories that are being dragged or are waiting to be pasted. Immutable.
  *
- * @param keys their paths, the root never
- * @param kind what shall be done with them
+ * @param keys their paths, never including the root
  */
 record ClipboardKeys(List<Key> keys, TreeDrops.Kind kind) {
 
@@ -16,14 +15,17 @@ record ClipboardKeys(List<Key> keys, TreeDrops.Kind kind) {
         keys = keys.stream().filter(key -> !key.isRoot()).toList();
     }
 
-    /** The directory that a line stands for as a target: itself, or the one that holds it. */
+    /** The directory that a drop on this line targets: the line's own directory, or a key's parent. */
     static Key directoryOf(TreeLine line) {
         return line.isNode() && line.state() == TreeLine.State.LEAF
                 ? line.key().parent()
                 : line.row().path();
     }
 
-    /** Where these land on that line; absent where they can't: in themselves, or where all of them are to be moved to. */
+    /**
+     * The target directory for a drop on this line. Absent if it is inside one of the dragged keys, or if a move would
+     * change nothing.
+     */
     Optional<Key> target(TreeLine line) {
         Key directory = directoryOf(line);
         boolean isInside = keys.stream().anyMatch(key -> directory.isAtOrBelow(key));

@@ -17,12 +17,12 @@ import javafx.scene.layout.Region;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The edge of a column: drawn with the mouse, moved with the arrow keys, and put where the contents end by a double click
- * or Enter.
+ * A column's resize handle. Dragging or the arrow keys move it; a double click or Enter fits the column to its
+ * contents.
  */
 final class ColumnGrip extends Region {
 
-    /** Wide enough to be met with the mouse. */
+    /** Wide enough to hit with the mouse. */
     static final double WIDTH = 9;
 
     private static final double STEP = 10;
@@ -32,18 +32,21 @@ final class ColumnGrip extends Region {
     private final Consumer<Double> resize;
     private final Supplier<Double> fitting;
 
-    /** What a pixel to the right does to the width: names are widened at their right, the others at their left. */
+    /**
+     * The change in width per pixel moved right. The name column's handle is on its right edge, the others on their
+     * left.
+     */
     private final int direction;
 
     private double pressedAt;
     private double pressedWidth;
 
     /**
-     * The edge of this column.
+     * Creates the handle of a column.
      *
-     * @param names the line whose columns are as wide as all others'
-     * @param resize told the width that is wanted
-     * @param fitting how wide the column has to be for its contents
+     * @param names the header line, which has the same column widths as the rows
+     * @param resize receives the requested width
+     * @param fitting supplies the width that the column's contents need
      */
     ColumnGrip(Column column, ColumnsLine names, Consumer<Double> resize, Supplier<Double> fitting, Texts texts) {
         this.column = column;
@@ -73,7 +76,7 @@ final class ColumnGrip extends Region {
         set(fitting.get());
     }
 
-    /** Puts it into the middle of the gap at its column's edge. */
+    /** Centres the handle in the gap at its column's edge. */
     void follow(double height) {
         Region label = names.label(column);
         double gap = names.getSpacing() / 2;

@@ -13,7 +13,7 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.util.Subscription;
 
-/** The names of the columns above a directory's table, with the edges that change their widths. */
+/** The column headers of a directory's table, with their resize handles. */
 final class ColumnHeader extends HBox {
 
     private final ChildTable table;
@@ -22,9 +22,9 @@ final class ColumnHeader extends HBox {
     private final List<ColumnGrip> grips = new ArrayList<>();
 
     /**
-     * Names above this table.
+     * Creates the header of a table.
      *
-     * @param columns the widths, which are those of the table
+     * @param columns the widths, shared with the table
      */
     ColumnHeader(ChildTable table, ObjectProperty<ColumnWidths> columns, Texts texts) {
         this.table = table;
@@ -62,7 +62,7 @@ final class ColumnHeader extends HBox {
         });
     }
 
-    /** Makes each column as wide as what is in sight of it. */
+    /** Fits each column to its visible contents. */
     void fit() {
         if (table.cells().isEmpty()) {
             return;
@@ -73,7 +73,7 @@ final class ColumnHeader extends HBox {
         });
     }
 
-    /** Gives the columns the widths of the style. */
+    /** Restores the stylesheet's column widths. */
     void reset() {
         columns.set(ColumnWidths.styled());
     }
@@ -86,7 +86,7 @@ final class ColumnHeader extends HBox {
                 .orElse(ColumnWidths.LEAST);
     }
 
-    /** The line of names; the edges go where its columns end. */
+    /** The header line, which positions the resize handles at its column edges. */
     private final class Names extends ColumnsLine {
         Names() {
             super("child-names");

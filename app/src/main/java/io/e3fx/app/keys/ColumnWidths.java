@@ -5,20 +5,20 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * How wide the columns of a directory's table are, as far as somebody has chosen that. Values take what the others leave.
+ * The column widths that the user has set for a directory's table. The value column takes the remaining space.
  * Immutable.
  *
  * @param widths in pixels
  */
 public record ColumnWidths(Map<Column, Double> widths) {
 
-    /** A name of three letters is readable. */
+    /** Enough for a three-letter name. */
     static final double LEAST = 40;
 
-    /** Wider than any screen helps nobody, and could not be made narrower by hand. */
+    /** A column wider than any screen is useless, and could not be dragged back. */
     static final double MOST = 4_000;
 
-    /** One whose width is chosen. */
+    /** A resizable column. */
     public enum Column {
         NAME,
         TTL,
@@ -35,17 +35,16 @@ public record ColumnWidths(Map<Column, Double> widths) {
         widths = Map.copyOf(bounded);
     }
 
-    /** As the style has them. */
+    /** The default widths, which come from the stylesheet. */
     public static ColumnWidths styled() {
         return new ColumnWidths(Map.of());
     }
 
-    /** The width of this column; absent: the style's. */
+    /** The column's width; absent if the stylesheet's default applies. */
     public Optional<Double> width(Column column) {
         return Optional.ofNullable(widths.get(column));
     }
 
-    /** With another width of this column. */
     ColumnWidths with(Column column, double width) {
         EnumMap<Column, Double> next = new EnumMap<>(Column.class);
         next.putAll(widths);

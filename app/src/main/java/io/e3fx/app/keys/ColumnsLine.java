@@ -8,8 +8,8 @@ import javafx.scene.layout.HBox;
 import javafx.scene.text.Text;
 
 /**
- * One line of a directory's table: labels below each other in all lines of the same width, because nothing here depends
- * on what is in them. Confined to the FX thread.
+ * One line of a directory's table. The layout is independent of the labels' contents, so columns align across lines of
+ * equal width. Confined to the FX thread.
  */
 class ColumnsLine extends HBox {
 
@@ -36,7 +36,6 @@ class ColumnsLine extends HBox {
         };
     }
 
-    /** Takes other widths. */
     final void use(ColumnWidths next) {
         if (!next.equals(columns)) {
             columns = next;
@@ -44,7 +43,7 @@ class ColumnsLine extends HBox {
         }
     }
 
-    /** How wide the column has to be for all of what this line shows in it. */
+    /** The width that the column needs to show this line's content in full. */
     final double fitting(Column column) {
         Label label = label(column);
         Text text = new Text(label.getText());
@@ -55,7 +54,7 @@ class ColumnsLine extends HBox {
                 text.getLayoutBounds().getWidth() + beside + label.snappedLeftInset() + label.snappedRightInset() + 1);
     }
 
-    /** How wide it can be made without taking what values need. */
+    /** The largest width for the column that still leaves the value column its minimum. */
     final double most(Column column) {
         double spare = Math.max(0, value.getWidth() - value.minWidth(-1));
         return Math.min(ColumnWidths.MOST, label(column).getWidth() + spare);

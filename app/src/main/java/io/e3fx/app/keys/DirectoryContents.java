@@ -8,8 +8,8 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 /**
- * What is shown below an open directory: its children, those of them that the filter leaves, or a remark instead. Confined
- * to the FX thread.
+ * Decides what to show under an expanded directory: its children (filtered, if a filter is set) or a placeholder row.
+ * Confined to the FX thread.
  */
 final class DirectoryContents {
 
@@ -18,7 +18,7 @@ final class DirectoryContents {
     private final Filtering filtering;
     private final DirectoryLoads loads;
 
-    /** What is said instead of the children of a directory that was not read. */
+    /** Placeholder rows for directories that were not loaded. */
     private final Map<Key, TreeRow> remarks = new HashMap<>();
 
     DirectoryContents(Key top, Supplier<KeyTree> tree, Filtering filtering, DirectoryLoads loads) {
@@ -28,22 +28,19 @@ final class DirectoryContents {
         this.loads = loads;
     }
 
-    /** Says this instead of the directory's children. */
+    /** Shows a placeholder row instead of the directory's children. */
     void remark(Key directory, TreeRow remark) {
         remarks.put(directory, remark);
     }
 
-    /** Says nothing any more instead of the directory's children. */
     void forgetRemark(Key directory) {
         remarks.remove(directory);
     }
 
-    /** Says nothing any more instead of any children. */
     void forgetRemarks() {
         remarks.clear();
     }
 
-    /** The directories of which something is said. */
     Set<Key> remarked() {
         return Set.copyOf(remarks.keySet());
     }
@@ -58,7 +55,7 @@ final class DirectoryContents {
                 .or(() -> all);
     }
 
-    /** What is right below it. */
+    /** Returns the rows directly under the directory. */
     TreeLines.Contents below(Key directory) {
         Optional<Children> shown = shown(directory);
         if (remarks.containsKey(directory)) {
@@ -83,7 +80,7 @@ final class DirectoryContents {
                 : TreeRow.Reason.FILTERED;
     }
 
-    /** The directory at the top has its line even when there is no such directory. */
+    /** Returns the placeholder for an unloaded directory. The top directory is shown even if it does not exist. */
     private TreeRow unknown(Key directory) {
         Optional<DirectoryLoads.Progress> progress = loads.progress(directory);
         if (progress.isEmpty() && directory.equals(top)) {

@@ -20,26 +20,25 @@ import java.util.function.Consumer;
 import javafx.util.Subscription;
 
 /**
- * Reads directories off the FX thread, a few at a time, child by child. Says how far each one is; each can be given up.
- * Confined to the FX thread.
+ * Streams directory listings in the background, a few at a time, with progress reports and cancellation. Confined to
+ * the FX thread.
  */
 final class DirectoryLoads {
 
-    /** So many are read at the same time: the cluster has others to serve too. */
+    /** Limits concurrent reads, to spare the cluster for its other clients. */
     static final int MOST_AT_ONCE = 4;
 
-    /** A directory with more children is not shown: two millions of entries take about 400 MB. */
+    /** A directory with more children is not shown: two million entries take about 400 MB. */
     static final int MOST_CHILDREN = 2_000_000;
 
     private static final long PROGRESS_NANOS = 100_000_000;
 
-    /** How far the reading of a directory is. */
     record Progress(int children, long bytes) {}
 
     /**
-     * A directory that was read.
+     * The result of reading a directory.
      *
-     * @param children what is in it, if the result says that it was found
+     * @param children its entries, if it was found
      */
     record Loaded(ReadResult result, Children children, boolean isTooMany) {}
 
@@ -51,7 +50,7 @@ final class DirectoryLoads {
     private final Map<Key, Subscription> running = new HashMap<>();
     private final Deque<Key> waiting = new ArrayDeque<>();
 
-    /** Those being read whose answer may be from before a gap, so that it is worth nothing. */
+    /** In-flight reads whose response may predate a gap in the watch and must be discarded. */
     private final Set<Key> overtaken = new HashSet<>();
 
     DirectoryLoads(KeyAccess access, Background background, Consumer<Key> progressed, BiConsumer<Key, Loaded> done) {
@@ -61,7 +60,7 @@ final class DirectoryLoads {
         this.done = done;
     }
 
-    /** Reads it next. */
+    /** Puts the directory at the front of the queue. */
     void soon(Key directory) {
         if (!running.containsKey(directory)) {
             waiting.remove(directory);
@@ -71,7 +70,7 @@ final class DirectoryLoads {
         }
     }
 
-    /** Reads them after those that wait. */
+    /** Puts the directories at the end of the queue. */
     void later(Set<Key> directories) {
         for (Key directory : directories) {
             if (progress.putIfAbsent(directory, new Progress(0, 0)) == null) {
@@ -81,12 +80,12 @@ final class DirectoryLoads {
         startWaiting();
     }
 
-    /** What is being read now is read again. */
+    /** Marks the in-flight reads as stale, so that they are repeated when they finish. */
     void overtake() {
         overtaken.addAll(running.keySet());
     }
 
-    /** The same without waiting for the reads in progress, which may take until their timeout. */
+    /** Cancels and repeats the in-flight reads, which could otherwise run until their timeout. */
     void restart() {
         running.forEach((directory, task) -> {
             task.unsubscribe();
@@ -97,7 +96,7 @@ final class DirectoryLoads {
         startWaiting();
     }
 
-    /** Gives the reading up; false if it was not under way. */
+    /** Cancels the read; returns false if none was queued or in flight. */
     boolean cancel(Key directory) {
         boolean was = progress.remove(directory) != null;
         waiting.remove(directory);
@@ -115,7 +114,7 @@ final class DirectoryLoads {
         List.copyOf(progress.keySet()).forEach(this::cancel);
     }
 
-    /** How far it is, if it is under way. */
+    /** The progress of the read, if one is queued or in flight. */
     Optional<Progress> progress(Key directory) {
         return Optional.ofNullable(progress.get(directory));
     }

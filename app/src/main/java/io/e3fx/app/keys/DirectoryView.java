@@ -26,15 +26,12 @@ import javafx.scene.layout.VBox;
 /** A directory as a table of its children, kept up to date. */
 public final class DirectoryView extends BorderPane implements AutoCloseable {
 
-    /** What the table asks of the window around it. */
+    /** Actions that the table delegates to the enclosing window. */
     public interface Actions {
-        /** Shows another place. */
         void open(Key path);
 
-        /** Makes a key in this directory. */
         void newKey(Key directory);
 
-        /** Makes a directory in this directory. */
         void newDirectory(Key directory);
 
         /** Whether a directory can exist without keys. */
@@ -42,7 +39,7 @@ public final class DirectoryView extends BorderPane implements AutoCloseable {
             return true;
         }
 
-        /** Removes this directory, after asking. */
+        /** Deletes the directory after confirmation. */
         void delete(Key directory);
     }
 
@@ -63,9 +60,9 @@ public final class DirectoryView extends BorderPane implements AutoCloseable {
     private Optional<Key> shown = Optional.empty();
 
     /**
-     * A table of nothing.
+     * Creates an empty table.
      *
-     * @param columns how wide its columns are, which it changes
+     * @param columns the column widths, updated when the user resizes a column
      */
     public DirectoryView(
             KeyTreeViewModel model,
@@ -111,7 +108,6 @@ public final class DirectoryView extends BorderPane implements AutoCloseable {
         }));
     }
 
-    /** Shows this directory. */
     public void show(Key directory) {
         if (shown.equals(Optional.of(directory))) {
             return;
@@ -130,17 +126,16 @@ public final class DirectoryView extends BorderPane implements AutoCloseable {
         delete.setDisable(isDeleteDenied);
     }
 
-    /** Makes each column as wide as what is in sight of it. */
+    /** Fits each column to its visible contents. */
     public void fitColumns() {
         columnHeader.fit();
     }
 
-    /** Gives the columns the widths that they had at first. */
+    /** Restores the default column widths. */
     public void resetColumns() {
         columnHeader.reset();
     }
 
-    /** The table of what is in it. */
     ChildTable table() {
         return table;
     }

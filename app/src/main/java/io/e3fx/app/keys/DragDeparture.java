@@ -14,7 +14,7 @@ final class DragDeparture {
     /** How often {@link #poll} is called. */
     static final Duration INTERVAL = Duration.ofMillis(40);
 
-    /** A whole interval, for the end of a drag that is released while the pointer moves. */
+    /** Allows one full interval for the end event of a drag that is released while the pointer moves. */
     private static final int POLLS_AFTER_MOVE = 2;
 
     /** Longer than the system's animation of a cancelled drag. */

@@ -7,34 +7,37 @@ import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** The directories that are open: by a person, and for as long as a filter shows something in them. Confined to the FX thread. */
+/**
+ * The expanded directories: those that the user expanded, and those expanded temporarily to show filter matches.
+ * Confined to the FX thread.
+ */
 final class ExpandedDirectories {
 
     private final OpenDirectories open = new OpenDirectories();
     private final OpenDirectories forFilter = new OpenDirectories();
 
-    /** Opens it; false if it was open. */
+    /** Expands the directory; returns false if it was already expanded. */
     boolean open(Key directory) {
         return open.add(directory);
     }
 
-    /** Closes it, whatever has opened it; false if it was not open. */
+    /** Collapses the directory, whether the user or the filter expanded it; returns false if it was not expanded. */
     boolean close(Key directory) {
         boolean wasOpen = open.remove(directory);
         return forFilter.remove(directory) || wasOpen;
     }
 
-    /** Whether a person has opened it. */
+    /** Whether the user expanded the directory. */
     boolean isOpen(Key directory) {
         return open.contains(directory);
     }
 
-    /** Whether what is in it is visible. */
+    /** Whether the user or the filter expanded the directory. */
     boolean isShownOpen(Key directory) {
         return open.contains(directory) || forFilter.contains(directory);
     }
 
-    /** Those that are children of this one, sorted. */
+    /** Returns the expanded children of the directory, sorted. */
     List<Key> in(Key directory) {
         if (forFilter.in(directory).isEmpty()) {
             return List.copyOf(open.in(directory));
@@ -45,13 +48,13 @@ final class ExpandedDirectories {
                 .toList();
     }
 
-    /** What the filter opens from now on. */
+    /** Replaces the set of directories that the filter expands. */
     void openForFilter(Collection<Key> directories) {
         forFilter.removeAll();
         directories.forEach(forFilter::add);
     }
 
-    /** Closes what is below it. */
+    /** Collapses the directory's descendants. */
     void closeBelow(Key directory) {
         for (Key child : List.copyOf(open.in(directory))) {
             open.remove(child);
@@ -59,7 +62,7 @@ final class ExpandedDirectories {
         }
     }
 
-    /** Closes what is in the directory no longer; a hidden one may be there although no listing has it. */
+    /** Collapses children that no longer exist. Hidden directories are exempt, because listings omit them. */
     void closeGone(Key directory, Children children, Predicate<Key> isHidden) {
         for (Key child : List.copyOf(open.in(directory))) {
             boolean isHere = children.find(child).filter(TreeEntry::isDirectory).isPresent();

@@ -10,19 +10,19 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What is typed to see less: a part of a name or, with a slash, of a path; capital or not. Immutable.
+ * A case-insensitive substring filter on names, or on paths if it contains a slash. Immutable.
  *
- * @param text what is looked for, in small letters
+ * @param text the substring, in lower case
  */
 record Filter(String text) {
 
     /**
-     * What is left of the loaded directories.
+     * The result of filtering the loaded directories.
      *
-     * @param children what is shown of each
-     * @param leading the directories below which something fits
-     * @param matches how many keys and directories fit
-     * @param unread how many directories were not read, so that nothing is known of what is in them
+     * @param children the visible children of each directory
+     * @param leading the directories that have a match below them
+     * @param matches the number of matching keys and directories
+     * @param unread the number of directories that were not searched because they are not loaded
      */
     record Left(Map<Key, Children> children, Set<Key> leading, int matches, int unread) {}
 
@@ -34,23 +34,23 @@ record Filter(String text) {
         return text.isEmpty();
     }
 
-    /** Where the name shows what was looked for. */
+    /** Returns the matching range of the name. */
     Optional<Span> in(String name) {
         String part = text.substring(text.lastIndexOf('/') + 1);
         int place = part.isEmpty() ? -1 : find(name, part);
         return place < 0 ? Optional.empty() : Optional.of(new Span(place, place + part.length()));
     }
 
-    /** A part of a text. */
+    /** A half-open range of characters. */
     record Span(int from, int to) {}
 
-    /** Leaves what fits, all below a directory that fits, and what leads to it. Takes a while when much is loaded. */
+    /** Retains the matches, their descendants and their ancestors. Slow for a large tree. */
     Left leave(KeyTree tree) {
         Map<Key, Children> left = new HashMap<>();
         Set<Key> leading = new HashSet<>();
         int[] matches = new int[1];
         int[] unread = new int[1];
-        // Backwards, so that what is in a directory is known before the directory itself.
+        // In reverse order, so that children are processed before their parent.
         for (Key directory : List.copyOf(tree.loadedDirectories()).reversed()) {
             Children all =
                     tree.directory(directory).map(KeyTree.Directory::children).orElse(Children.none());

@@ -5,12 +5,12 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Filters what is loaded off the FX thread, one run at a time; what changes meanwhile is in the next one. Confined to
+ * Filters the loaded tree in the background, one run at a time. Changes during a run trigger another run. Confined to
  * the FX thread.
  */
 final class Filtering {
 
-    /** A filter that is in force, and what it leaves. */
+    /** The applied filter and its matches. */
     record Result(Filter filter, Filter.Left left) {}
 
     private final Background background;
@@ -21,19 +21,19 @@ final class Filtering {
     private boolean isRunning;
     private boolean isDue;
 
-    /** Tells each time that another result is in force. */
+    /** Calls {@code changed} whenever the result changes. */
     Filtering(Background background, Supplier<KeyTree> tree, Runnable changed) {
         this.background = background;
         this.tree = tree;
         this.changed = changed;
     }
 
-    /** What is in force; absent: everything is shown. */
+    /** The current result; absent if everything is shown. */
     Optional<Result> result() {
         return result;
     }
 
-    /** What is or will be in force. */
+    /** The latest filter, which may not have been applied yet. */
     Filter filter() {
         return wanted;
     }
@@ -47,7 +47,7 @@ final class Filtering {
         }
     }
 
-    /** The tree is another one. */
+    /** Reapplies the filter to the current tree. */
     void treeChanged() {
         isDue = !wanted.isEmpty();
         if (isDue && !isRunning) {

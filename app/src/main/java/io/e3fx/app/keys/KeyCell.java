@@ -25,54 +25,50 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.StackPane;
 
-/** One line of the key tree: an arrow, a glyph, the name, a glance at the value, and a count or time to live. */
+/** One line of the key tree: disclosure arrow, icon, name, value preview, and a child count or TTL. */
 final class KeyCell extends HBox {
 
-    /** What a line tells of itself. */
+    /** Receives a cell's input events and supplies its display state. */
     interface Host {
         /** The arrow of a directory was clicked. */
         void toggle(Key directory);
 
-        /** The keyboard shall stand on the line. */
+        /** Moves the keyboard cursor to the line. */
         void stepTo(LineId id);
 
-        /** The line was pressed. */
+        /** A mouse button was pressed on the line. */
         void pressed(TreeLine line, MouseEvent press);
 
-        /** The line was let go where it was pressed. */
+        /** A mouse button was pressed and released on the line. */
         void clicked(TreeLine line, MouseEvent click);
 
-        /** The reading of a directory shall end. */
+        /** Cancels loading the directory. */
         void cancel(Key directory);
 
         /** Whether the line has just changed. */
         boolean isFlashing(Key id);
 
-        /** Whether something is typed into the key and not saved. */
         boolean hasDraft(Key id);
 
-        /** Whether a person has marked it to come back to. */
         boolean isBookmark(Key id);
 
-        /** Whether a person is told when somebody else changes it. */
+        /** Whether the user is notified of other clients' changes to the key. */
         boolean isWatched(Key id);
 
-        /** Whether listings omit it. */
+        /** Whether listings omit the key. */
         boolean isHidden(Key id);
 
-        /** Whether what is dragged would land in it. */
+        /** Whether the current drag would drop into this directory. */
         boolean isDropTarget(Key id);
 
-        /** Whether the line is chosen. */
         boolean isChosen(Key id);
 
-        /** Whether the keyboard stands on the line. */
+        /** Whether the keyboard cursor is on the line. */
         boolean isCursor(LineId id);
 
-        /** The entry with what is known of its value and TTL. */
+        /** Returns the entry with its value preview and TTL filled in, if known. */
         TreeEntry complete(TreeEntry entry);
 
-        /** What is looked for in names. */
         Filter filter();
     }
 
@@ -100,7 +96,7 @@ final class KeyCell extends HBox {
     private final Label badge = Nodes.label("", "badge");
     private final Button cancel;
 
-    /** A name that is cut, in full. */
+    /** Shows the full name when the label is truncated. */
     private Optional<Tooltip> whole = Optional.empty();
 
     private Optional<TreeLine> shown = Optional.empty();
@@ -124,7 +120,7 @@ final class KeyCell extends HBox {
         arrow.getStyleClass().add("key-arrow");
         badge.setMinWidth(USE_PREF_SIZE);
         draft.setMinWidth(USE_PREF_SIZE);
-        // It takes only what the name leaves.
+        // The preview gets only the space that the name leaves.
         preview.setMinWidth(0);
         preview.setPrefWidth(0);
         preview.setMaxWidth(Double.MAX_VALUE);
@@ -141,32 +137,30 @@ final class KeyCell extends HBox {
         addEventFilter(MouseEvent.MOUSE_CLICKED, this::clicked);
     }
 
-    /** What is shown. */
     Optional<TreeLine> line() {
         return shown;
     }
 
-    /** Its place in the list. */
     int place() {
         return place;
     }
 
-    /** Whether the keyboard stands on it. */
+    /** Whether the keyboard cursor is on this line. */
     boolean isCursor() {
         return isCursor;
     }
 
-    /** Looks again at what changes with time. */
+    /** Updates the time-dependent parts. */
     void refresh() {
         shown.ifPresent(now -> show(now, place));
     }
 
-    /** Whether a time runs down in it. */
+    /** Whether the cell shows a TTL countdown. */
     boolean hasTime() {
         return entry.flatMap(TreeEntry::expiration).isPresent();
     }
 
-    /** The key or directory that is shown; absent for a remark. */
+    /** The displayed key or directory; absent for a placeholder row. */
     Optional<TreeEntry> entry() {
         return entry;
     }
@@ -195,7 +189,6 @@ final class KeyCell extends HBox {
         }
     }
 
-    /** Shows this line. */
     void show(TreeLine now, int newPlace) {
         shown = Optional.of(now);
         entry = now.row() instanceof TreeRow.Node node ? Optional.of(host.complete(node.entry())) : Optional.empty();

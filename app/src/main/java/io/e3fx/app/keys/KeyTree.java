@@ -14,33 +14,33 @@ import org.pcollections.TreePMap;
 import org.pcollections.TreePVector;
 
 /**
- * The directories that have been loaded, kept up to date by events. A directory that was not loaded is known as an
- * entry of its parent alone. Hidden entries of v2 (names beginning with an underscore) are in no listing: they are kept once
- * they are known, until something tells that they are gone. Immutable: every change makes a new tree.
+ * The loaded directories, kept up to date by events. An unloaded directory is known only as an entry of its parent.
+ * Hidden v2 entries (names beginning with an underscore) appear in no listing, so once discovered they are retained
+ * until they are reported missing. Immutable: every change returns a new tree.
  */
 public final class KeyTree {
 
-    /** So many events are remembered, to bring a directory up to date that was read from a member a bit behind. */
+    /** The number of recent events retained for replay onto a listing from a lagging member. */
     static final int REMEMBERED_EVENTS = 1000;
 
     /**
      * One loaded directory.
      *
-     * @param etcdIndex the index of the last change that is in here
-     * @param children what is in it, as far as it is known
+     * @param etcdIndex the index of the last change that it reflects
+     * @param children its known entries
      */
     public record Directory(long etcdIndex, Children children) {}
 
     /**
-     * What a change made of the tree.
+     * The result of applying events.
      *
      * @param tree the new tree
-     * @param directories the loaded directories whose list of children is another now
-     * @param keys the keys in them that were added or got another value
+     * @param directories the loaded directories whose children changed
+     * @param keys the keys in them that were added or updated
      */
     public record Step(KeyTree tree, Set<Key> directories, Set<Key> keys) {}
 
-    /** What the tree needs of an event. */
+    /** The parts of an event that the tree uses. */
     private record Change(TreeEntry entry, boolean isRemoval) {
         static Change of(Event event) {
             return new Change(TreeEntry.of(event.node()), event.action().isRemoval());
@@ -67,12 +67,11 @@ public final class KeyTree {
         this.recent = recent;
     }
 
-    /** A tree of which nothing is loaded. */
     public static KeyTree empty() {
         return empty(true);
     }
 
-    /** The same for a keyspace that may or may not hide names that begin with an underscore. */
+    /** Returns an empty tree for a keyspace that may or may not hide names that begin with an underscore. */
     static KeyTree empty(boolean hasHiddenKeys) {
         return new KeyTree(TreePMap.empty(), 0, TreePVector.empty(), hasHiddenKeys);
     }
@@ -92,12 +91,12 @@ public final class KeyTree {
         return directories.keySet();
     }
 
-    /** The entry as its loaded parent shows it; absent for the root and for what was not loaded. */
+    /** Looks up the entry in its parent; absent for the root or if the parent is not loaded. */
     public Optional<TreeEntry> entry(Key key) {
         return directory(key.parent()).flatMap(parent -> parent.children().find(key));
     }
 
-    /** Those of the keys and directories that are there, sorted by path; the root always is. */
+    /** Returns the given keys that exist in the tree, sorted by path. The root always exists. */
     List<Key> present(Collection<Key> keys) {
         List<Key> present = new ArrayList<>(keys.size());
         Key parent = Key.ROOT;
@@ -118,12 +117,12 @@ public final class KeyTree {
         return directory(directory).map(Directory::children).orElse(Children.none());
     }
 
-    /** How many keys, directories not counted, the loaded directories show. */
+    /** The number of keys in the loaded directories, excluding subdirectories. */
     public int keyCount() {
         return keyCount;
     }
 
-    /** The keys and directories whose time ran out before then and that are still here; so many at most. */
+    /** Returns the entries that expired before the given time but are still in the tree, up to the given limit. */
     List<TreeEntry> expired(long beforeMillis, int most) {
         List<TreeEntry> expired = new ArrayList<>();
         for (Directory directory : directories.values()) {
@@ -144,7 +143,7 @@ public final class KeyTree {
                 .orElse(List.of());
     }
 
-    /** The tree after a directory was read, with what has happened to it since then. */
+    /** Adds a directory's listing and replays any newer events onto it. */
     public KeyTree loaded(Key key, Children listing, long etcdIndex) {
         Draft draft = new Draft(directories, keyCount);
         Children children = listing;
@@ -160,9 +159,9 @@ public final class KeyTree {
     }
 
     /**
-     * The tree after one entry was read alone.
+     * Updates an entry that was read individually.
      *
-     * @param etcdIndex the index at which it was so; what events have told since then counts more
+     * @param etcdIndex the index of the read; newer events take precedence
      */
     public KeyTree reread(TreeEntry entry, long etcdIndex) {
         Key parent = entry.key().parent();
@@ -180,7 +179,7 @@ public final class KeyTree {
         return draft.tree(recent);
     }
 
-    /** The tree after something turned out not to be there any more, as of this index. */
+    /** Removes an entry that was found missing at the given index. */
     public KeyTree missing(Key key, long etcdIndex) {
         if (isOvertaken(key, etcdIndex)) {
             return this;
@@ -196,17 +195,17 @@ public final class KeyTree {
         return draft.tree(recent);
     }
 
-    /** The tree as it is, but without memory of events: after a gap they no longer are all there were. */
+    /** Discards the recent events, which are incomplete after a gap in the watch. */
     public KeyTree afterGap() {
         return new KeyTree(directories, keyCount, TreePVector.empty(), hasHiddenKeys);
     }
 
-    /** The tree after the event; an event that is already in a directory changes nothing there. */
+    /** Applies the event. A directory that already reflects it is unchanged. */
     public Step apply(Event event) {
         return apply(List.of(event));
     }
 
-    /** The tree after all the events, in their order. */
+    /** Applies the events in order. */
     public Step apply(List<Event> events) {
         Draft draft = new Draft(directories, keyCount);
         PVector<Change> remembered = recent;
@@ -233,14 +232,14 @@ public final class KeyTree {
         return new Step(draft.tree(remembered), touched, keys);
     }
 
-    /** Whether an event that came after the index has told something else about the key or what is below it. */
+    /** Whether an event after the given index affected the key or its descendants. */
     private boolean isOvertaken(Key key, long etcdIndex) {
         return recent.stream()
                 .anyMatch(change -> change.modRevision() > etcdIndex
                         && (change.key().isAtOrBelow(key) || (change.isRemoval() && key.isAtOrBelow(change.key()))));
     }
 
-    /** A tree that is being changed. Confined to one method. */
+    /** A mutable working copy of the tree. Confined to one method call. */
     private final class Draft {
         private TreePMap<Key, Directory> directories;
         private int keyCount;
@@ -261,7 +260,7 @@ public final class KeyTree {
             directories = directories.plus(path, directory);
         }
 
-        /** Changes a directory by what the event means to its children; false if it means nothing to them. */
+        /** Applies the change to a directory's children; returns false if it does not affect them. */
         boolean apply(Key path, Change change) {
             Directory directory = directories.get(path);
             Key key = change.key();
@@ -301,7 +300,7 @@ public final class KeyTree {
             }
         }
 
-        /** Forgets loaded directories below the one that was just read which it does not show any more. */
+        /** Unloads the subdirectories that are missing from the directory's new listing. */
         void dropLost(Key key) {
             Directory directory = directories.get(key);
             if (directory == null) {
@@ -321,7 +320,7 @@ public final class KeyTree {
             }
         }
 
-        /** Forgets the directory and all below it. */
+        /** Unloads the directory and its descendants. */
         void forget(Key key) {
             List<Key> lost = new ArrayList<>(below(key));
             lost.add(key);

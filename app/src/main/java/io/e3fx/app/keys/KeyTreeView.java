@@ -21,8 +21,8 @@ import javafx.scene.input.MouseEvent;
 import javafx.scene.layout.BorderPane;
 
 /**
- * The key tree on the screen. Places are kept by path: when lines come and go, what is in sight, chosen and stood on
- * stays.
+ * Displays the key tree. The scroll position, selection and cursor are tracked by path, so they are stable when lines
+ * are added or removed.
  */
 public final class KeyTreeView extends BorderPane implements AutoCloseable {
 
@@ -44,7 +44,6 @@ public final class KeyTreeView extends BorderPane implements AutoCloseable {
     private Set<Key> bookmarks = Set.of();
     private Set<Key> watched = Set.of();
 
-    /** Shows the model. */
     public KeyTreeView(KeyTreeViewModel model, Texts texts, Scheduler clock) {
         this.model = model;
         this.clock = clock;
@@ -68,13 +67,13 @@ public final class KeyTreeView extends BorderPane implements AutoCloseable {
         subscriptions.add(flashes::stop);
     }
 
-    /** Lets keys be dragged in the tree, and files into it. */
+    /** Enables dragging keys within the tree and dropping files onto it. */
     public void setDrops(TreeDrops drops) {
         drag = Optional.of(new TreeDrag(model, drops, clock, list::lineAt, this::markTarget, list::scrollBy));
         drag.get().install(list);
     }
 
-    /** Marks the keys into which something is typed and not saved. */
+    /** Marks the keys that have drafts. */
     public void setDrafts(ObservableValue<Set<Key>> keys) {
         subscriptions.add(keys.subscribe(now -> {
             drafts = now;
@@ -82,7 +81,7 @@ public final class KeyTreeView extends BorderPane implements AutoCloseable {
         }));
     }
 
-    /** Marks the keys and directories that a person comes back to. */
+    /** Marks the bookmarked keys and directories. */
     public void setBookmarks(ObservableValue<List<Key>> keys) {
         subscriptions.add(keys.subscribe(now -> {
             bookmarks = Set.copyOf(now);
@@ -90,7 +89,7 @@ public final class KeyTreeView extends BorderPane implements AutoCloseable {
         }));
     }
 
-    /** Marks the keys and directories of which a person is told when somebody else changes them. */
+    /** Marks the keys and directories that have change notifications enabled. */
     public void setWatched(ObservableValue<List<Key>> keys) {
         subscriptions.add(keys.subscribe(now -> {
             watched = Set.copyOf(now);
@@ -98,17 +97,16 @@ public final class KeyTreeView extends BorderPane implements AutoCloseable {
         }));
     }
 
-    /** What is dragged. */
     Optional<TreeDrag> drag() {
         return drag;
     }
 
-    /** The menu that a right click or the menu key opens. */
+    /** Sets the context menu. */
     public void setMenu(ContextMenu menu) {
         list.setMenu(menu);
     }
 
-    /** Told the key that is opened by a double click or Enter. */
+    /** Sets the callback for a key that is opened with a double click or Enter. */
     public void setOpener(Consumer<Key> opener) {
         this.opener = opener;
     }
@@ -157,13 +155,12 @@ public final class KeyTreeView extends BorderPane implements AutoCloseable {
         }
     }
 
-    /** Times to live run down. */
+    /** Updates the TTL countdowns. */
     private void tick() {
         model.tick(clock.instant());
         list.cells().stream().filter(KeyCell::hasTime).forEach(KeyCell::refresh);
     }
 
-    /** What the lines ask for. */
     private final class Cells implements KeyCell.Host {
         @Override
         public void toggle(Key directory) {

@@ -24,31 +24,31 @@ import javafx.beans.property.StringProperty;
 import javafx.util.Subscription;
 
 /**
- * The key tree: reads a directory when it is opened, follows the watch, remembers what is open and chosen. Confined to
- * the FX thread.
+ * The key tree's state: loads directories on expansion, applies watch events, and tracks expansion and selection.
+ * Confined to the FX thread.
  */
 public final class KeyTreeViewModel {
 
-    /** Told which directories have other children now and which keys in them have just changed. */
+    /** Notified when directories' children or keys change. */
     public interface Listener {
-        /** The children of these directories may be others now. */
+        /** Called with the directories whose children may have changed, and the keys that were added or updated. */
         void changed(Set<Key> directories, Set<Key> keys);
     }
 
-    /** How choosing a line changes what was chosen before. */
+    /** How selecting a line affects the existing selection. */
     public enum Choice {
-        /** This line alone. */
+        /** Selects only this line. */
         ONLY,
-        /** This line too, or no longer. */
+        /** Adds the line to the selection, or removes it. */
         TOGGLE,
-        /** All from where the choice began to this line. */
+        /** Selects the range from the anchor to this line. */
         EXTEND
     }
 
-    /** With more matches the directories that lead to them are not opened by themselves. */
+    /** With more filter matches than this, their parent directories are not expanded automatically. */
     static final int MOST_OPENED_MATCHES = 1000;
 
-    /** Rows that scroll out of sight within this time are not loaded. */
+    /** Rows that scroll out of view within this time are not loaded. */
     private static final Duration PREVIEW_PAUSE = Duration.ofMillis(80);
 
     private final Key top;
@@ -77,11 +77,11 @@ public final class KeyTreeViewModel {
     }
 
     /**
-     * A tree of which nothing is loaded yet.
+     * Creates a tree with nothing loaded.
      *
-     * @param top the directory that it shows with all below
+     * @param top the root of the displayed subtree
      * @param hasHiddenKeys whether listings and watches omit names that begin with an underscore
-     * @param sentences says a problem in words
+     * @param sentences formats an error message
      */
     public KeyTreeViewModel(
             Key top,
@@ -106,42 +106,44 @@ public final class KeyTreeViewModel {
         filter.subscribe(filtering::set);
     }
 
-    /** The directory that is shown with all below it. */
+    /** The root of the displayed subtree. */
     public Key top() {
         return top;
     }
 
-    /** What is loaded. */
     public ReadOnlyObjectProperty<KeyTree> treeProperty() {
         return tree.getReadOnlyProperty();
     }
 
-    /** Whether what is loaded may lack changes that the watch did not deliver. */
+    /** Whether the loaded tree may lack changes that the watch did not deliver. */
     public ReadOnlyObjectProperty<Freshness> freshnessProperty() {
         return freshness.getReadOnlyProperty();
     }
 
-    /** What is visible. */
+    /** The visible lines. */
     public ReadOnlyObjectProperty<TreeLines> linesProperty() {
         return lines.getReadOnlyProperty();
     }
 
-    /** The path that is shown beside the tree: the one that was chosen last. */
+    /** The most recently selected path, which is shown beside the tree. */
     public ReadOnlyObjectProperty<Optional<Key>> selectedProperty() {
         return choosing.selectedProperty();
     }
 
-    /** All that is chosen, and where the keyboard stands. */
+    /** The whole selection and the keyboard cursor. */
     public ReadOnlyObjectProperty<Selection> selectionProperty() {
         return choosing.selectionProperty();
     }
 
-    /** The chosen keys and directories that are there, sorted by path. */
+    /** The selected keys and directories that still exist, sorted by path. */
     public List<Key> selectedKeys() {
         return tree.get().present(choosing.selectionProperty().get().keys());
     }
 
-    /** Only lines whose name contains this are shown, with what leads to them; with a slash: whose path does. */
+    /**
+     * The filter text. Only matching lines and their ancestors are shown. It matches names, or paths if it contains a
+     * slash.
+     */
     public StringProperty filterProperty() {
         return filter;
     }
@@ -151,7 +153,6 @@ public final class KeyTreeViewModel {
         return previews;
     }
 
-    /** What is looked for. */
     Filter filter() {
         return filtering.filter();
     }
@@ -168,7 +169,7 @@ public final class KeyTreeViewModel {
                 || tree.get().entry(path).map(TreeEntry::isDirectory).orElse(false);
     }
 
-    /** The directory of this path as the tree knows it; absent when there is none, or it is not known yet. */
+    /** The directory at this path; absent if it does not exist or is not known yet. */
     public Optional<KeyNode> knownDirectory(Key path) {
         Optional<TreeEntry> entry = path.equals(top)
                 ? tree.get().directory(path).map(_ -> TreeEntry.directory(path, 0))
@@ -176,22 +177,21 @@ public final class KeyTreeViewModel {
         return entry.filter(TreeEntry::isDirectory).map(TreeEntry::asDirectory);
     }
 
-    /** Chooses a path. */
     public void select(Optional<Key> key) {
         choosing.select(key);
     }
 
-    /** Chooses a visible line, or just stands on it when it is a remark. */
+    /** Selects a visible line. For a placeholder row, only moves the cursor. */
     public void choose(LineId id, Choice how) {
         choosing.choose(id, how, lines.get());
     }
 
-    /** Chooses all in the directory in which the cursor stands. */
+    /** Selects all entries of the directory that contains the cursor. */
     public void chooseSiblings() {
         choosing.chooseSiblings(top, this::shown);
     }
 
-    /** Chooses a path and opens all directories above it; what is hidden on the way is known from now on. */
+    /** Selects a path and expands its ancestors. Hidden entries along the path are tracked from now on. */
     public void reveal(Key key) {
         List<Key> above = key.ancestors().stream()
                 .filter(directory -> directory.isAtOrBelow(top))
@@ -203,7 +203,6 @@ public final class KeyTreeViewModel {
         select(Optional.of(key));
     }
 
-    /** Whether the directory is open. */
     public boolean isOpen(Key directory) {
         return expanded.isOpen(directory);
     }
@@ -222,7 +221,7 @@ public final class KeyTreeViewModel {
         return expanded.isShownOpen(directory);
     }
 
-    /** Tries again what a remark says was not done. */
+    /** Retries the failed or cancelled load that a placeholder row reports. */
     void retry(TreeRow remark) {
         switch (remark) {
             case TreeRow.Unreadable unreadable -> reload(unreadable.path());
@@ -231,7 +230,7 @@ public final class KeyTreeViewModel {
         }
     }
 
-    /** Opens a directory; it is read if it was not before. */
+    /** Expands a directory, loading it if necessary. */
     public void open(Key directory) {
         boolean isNew = expanded.open(directory);
         ensureLoaded(directory);
@@ -240,7 +239,7 @@ public final class KeyTreeViewModel {
         }
     }
 
-    /** Opens all directories below this one, and itself, that were loaded. */
+    /** Expands the directory and all its loaded descendants. */
     public void openLoaded(Key directory) {
         open(directory);
         tree.get().loadedDirectories().stream()
@@ -249,7 +248,7 @@ public final class KeyTreeViewModel {
         showLines();
     }
 
-    /** Reads a directory if it was not read before, without opening it. */
+    /** Loads a directory if necessary, without expanding it. */
     public void ensureLoaded(Key directory) {
         boolean isKnown = tree.get().directory(directory).isPresent()
                 || loads.progress(directory).isPresent();
@@ -258,7 +257,7 @@ public final class KeyTreeViewModel {
         }
     }
 
-    /** Closes a directory; it stays loaded and is kept up to date. */
+    /** Collapses a directory, which stays loaded and up to date. */
     public void close(Key directory) {
         if (expanded.close(directory)) {
             choosing.closed(directory);
@@ -266,14 +265,14 @@ public final class KeyTreeViewModel {
         }
     }
 
-    /** Closes all directories below this one, and itself. */
+    /** Collapses the directory and all its descendants. */
     public void closeAll(Key directory) {
         close(directory);
         expanded.closeBelow(directory);
         showLines();
     }
 
-    /** Gives up the reading of a directory; false if there was none. */
+    /** Cancels loading a directory; returns false if it was not loading. */
     public boolean cancel(Key directory) {
         if (!loads.cancel(directory)) {
             return false;
@@ -290,7 +289,6 @@ public final class KeyTreeViewModel {
         loads.cancelAll();
     }
 
-    /** Reads one directory again. */
     public void reload(Key directory) {
         contents.forgetRemark(directory);
         loads.soon(directory);
@@ -302,7 +300,7 @@ public final class KeyTreeViewModel {
         previews.invalidateLeases();
     }
 
-    /** Reads everything again that is loaded. */
+    /** Reloads all loaded directories. */
     public void reloadAll() {
         Set<Key> directories = new HashSet<>(contents.remarked());
         directories.addAll(tree.get().loadedDirectories());
@@ -313,7 +311,7 @@ public final class KeyTreeViewModel {
         changed(directories, Set.of());
     }
 
-    /** Reloads everything from these keys, and reads from them from now on. */
+    /** Switches to another source of keys and reloads everything. */
     public void readFrom(KeyAccess keys) {
         source.set(keys);
         loads.restart();
@@ -326,13 +324,13 @@ public final class KeyTreeViewModel {
         reloadAll();
     }
 
-    /** Lets time pass: what may have changed without an event is read again. To be called about once a second. */
+    /** Refreshes entries that may have changed without an event. Call about once a second. */
     public void tick(Instant now) {
         rereads.tick(now);
         previews.tick(now);
     }
 
-    /** Takes what the watch told, in order; all events change the screen at once. */
+    /** Applies watch updates in order, with one UI update for all their events. */
     public void accept(List<WatchUpdate> updates) {
         List<Event> events = new ArrayList<>();
         for (WatchUpdate update : updates) {
@@ -362,8 +360,8 @@ public final class KeyTreeViewModel {
     }
 
     /**
-     * Takes a change that no watch of the root tells: of something hidden, or a refresh. It says nothing of the changes
-     * before it, which may be under way still.
+     * Applies a change that the root watch does not report: a write to a hidden key, or a TTL refresh. Events for
+     * earlier changes may still be in flight.
      */
     public void acceptSilent(Event event) {
         TreeEntry entry = TreeEntry.of(event.node());

@@ -38,7 +38,7 @@ public final class LeaseExpirations {
     private int tokens = MAX_BURST;
 
     /**
-     * Knows no lease yet.
+     * Creates an empty cache.
      *
      * @param changed called after each response; may call {@link #load} for more
      */
@@ -53,7 +53,7 @@ public final class LeaseExpirations {
         return Optional.ofNullable(known.get(lease)).flatMap(Known::expiration);
     }
 
-    /** Whether {@link #load} would read this lease, which is 0 for none. */
+    /** Whether {@link #load} would read this lease. An ID of 0 means no lease. */
     boolean isDue(long lease) {
         Known last = known.get(lease);
         return lease != 0
@@ -100,7 +100,7 @@ public final class LeaseExpirations {
         tokens = Math.min(MAX_BURST, tokens + READS_PER_TICK);
     }
 
-    /** Has all leases read again, and keeps their expirations until then. */
+    /** Marks all leases for reloading. The cached expirations remain available until then. */
     void invalidateAll() {
         known.replaceAll((_, last) -> new Known(last.expiration(), Instant.MIN));
     }

@@ -5,7 +5,7 @@ import io.e3fx.launcher.client.Key;
 /**
  * Identifies a line of the tree while its content changes.
  *
- * @param isRemark whether it is the remark that is shown instead of the children of the directory {@code key}
+ * @param isRemark whether the line is the placeholder for the children of the directory {@code key}
  */
 public record LineId(Key key, boolean isRemark) {
 

@@ -18,7 +18,7 @@ public final class LinesPane extends LineFlow<KeyCell> {
     private TreeLines lines = TreeLines.none();
     private Optional<ContextMenu> menu = Optional.empty();
 
-    /** A line that shall come into sight as soon as it is there and the size is known. */
+    /** A line to scroll into view as soon as it exists and the pane's size is known. */
     private Optional<LineId> awaited = Optional.empty();
 
     LinesPane(Supplier<KeyCell> cellFactory) {
@@ -28,24 +28,22 @@ public final class LinesPane extends LineFlow<KeyCell> {
         addEventHandler(ContextMenuEvent.CONTEXT_MENU_REQUESTED, this::showMenu);
     }
 
-    /** What is shown. */
     public TreeLines lines() {
         return lines;
     }
 
-    /** The menu that a right click or the menu key opens. */
+    /** Sets the context menu. */
     void setMenu(ContextMenu menu) {
         this.menu = Optional.of(menu);
     }
 
-    /** Shows other lines. */
     void show(TreeLines next) {
         TreeLines before = lines;
         lines = next;
         linesChanged(before.size(), place -> next.indexOf(before.get(place).id()));
     }
 
-    /** Keeps the line on which the keyboard stands in sight, from when it is there. */
+    /** Scrolls the cursor's line into view as soon as that line exists. */
     void follow(Optional<LineId> cursor) {
         awaited = cursor;
         refresh();
@@ -53,7 +51,7 @@ public final class LinesPane extends LineFlow<KeyCell> {
         notifyAccessibleAttributeChanged(AccessibleAttribute.FOCUS_ITEM);
     }
 
-    /** The line at this height; below the last one the root, which holds them all. */
+    /** Returns the line at this y coordinate, or the root for the area below the last line. */
     TreeLine lineAt(double y) {
         int place = placeAt(y);
         return lines.get(place < lines.size() ? place : 0);

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
 
-/** The directories that are open, by the directory that holds them. Confined to the FX thread. */
+/** A set of expanded directories, indexed by parent. Confined to the FX thread. */
 final class OpenDirectories {
 
     private final Map<Key, TreeSet<Key>> byParent = new HashMap<>();
@@ -43,7 +43,7 @@ final class OpenDirectories {
                 : byParent.getOrDefault(directory.parent(), new TreeSet<>()).contains(directory);
     }
 
-    /** Those that are children of this one, sorted. */
+    /** Returns the expanded children of the directory, sorted. */
     Collection<Key> in(Key directory) {
         TreeSet<Key> children = byParent.get(directory);
         return children == null ? List.of() : children;

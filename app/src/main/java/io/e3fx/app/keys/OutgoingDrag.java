@@ -11,8 +11,8 @@ import javafx.scene.robot.Robot;
 import javafx.stage.Window;
 
 /**
- * Follows one drag that offers files, and has them written once it leaves the window. Until then they are only names, so a drag
- * inside the window puts no value on the disk. Confined to the FX thread.
+ * Tracks a drag that offers files, and writes them only once it leaves the window, so a drag inside the window puts no
+ * value on disk. Confined to the FX thread.
  */
 final class OutgoingDrag {
 

@@ -18,32 +18,32 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Reads single keys again of whose changes no watcher is told: hidden ones, and those whose time has run out without an
- * event, because it may have been refreshed. Confined to the FX thread.
+ * Polls keys whose changes watches do not report: hidden keys, and keys whose TTL elapsed without an event and may have
+ * been refreshed. Confined to the FX thread.
  */
 final class Rereads {
 
-    /** So many hidden keys are kept known: each is read again every few seconds. */
+    /** The limit on tracked hidden keys, each of which is polled every few seconds. */
     static final int MOST_HIDDEN = 50;
 
-    /** A hidden directory with more children is read again only when it is asked for. */
+    /** A hidden directory with more children is reloaded only on request. */
     static final int LARGEST_HIDDEN = 1000;
 
-    /** So many overdue keys are looked at each time. */
+    /** The limit on overdue keys examined per tick. */
     private static final int MOST_OVERDUE = 1000;
 
-    /** So many keys are read at the same time. */
+    /** The limit on concurrent reads of overdue keys. */
     static final int MOST_AT_ONCE = 16;
 
-    /** More overdue keys in one directory: it is read once instead of each of them. */
+    /** With more overdue keys in one directory, the directory is reloaded instead of each key. */
     static final int MOST_SINGLE = 16;
 
-    /** Members remove what has expired twice a second, and their clocks differ a bit. */
+    /** Members remove expired keys twice a second, and their clocks differ slightly. */
     private static final Duration GRACE = Duration.ofSeconds(2);
 
     private static final Duration HIDDEN_INTERVAL = Duration.ofSeconds(10);
 
-    /** A key that is overdue and still the same is asked for again after this while: the clocks differ. */
+    /** The polling interval for a key that is overdue but unchanged, which clock skew can cause. */
     private static final Duration OVERDUE_INTERVAL = Duration.ofSeconds(15);
 
     private final KeyAccess access;
@@ -57,10 +57,10 @@ final class Rereads {
     private Instant nextHidden = Instant.MIN;
 
     /**
-     * Rereads for one tree.
+     * Creates the poller for one tree.
      *
-     * @param done told what a key is now
-     * @param readDirectory reads a whole directory again
+     * @param done receives the result of each read
+     * @param readDirectory reloads a whole directory
      */
     Rereads(
             KeyAccess access,
@@ -75,7 +75,7 @@ final class Rereads {
         this.readDirectory = readDirectory;
     }
 
-    /** From now on the hidden key is known; the oldest one is no longer looked after when there are too many. */
+    /** Starts tracking a hidden key, evicting the oldest one if there are too many. */
     void know(Key key) {
         if (hidden.add(key) && hidden.size() > MOST_HIDDEN) {
             hidden.remove(hidden.iterator().next());
@@ -83,7 +83,7 @@ final class Rereads {
         read(key);
     }
 
-    /** A directory was read: its listing says nothing of hidden keys. */
+    /** Reads the directory's tracked hidden keys, which its listing omits. */
     void directoryLoaded(Key directory) {
         for (Key key : List.copyOf(hidden)) {
             if (key.parent().equals(directory)) {
@@ -92,7 +92,7 @@ final class Rereads {
         }
     }
 
-    /** Reads what is due; to be called about once a second. */
+    /** Starts the reads that are due. Call about once a second. */
     void tick(Instant now) {
         if (!now.isBefore(nextHidden)) {
             nextHidden = now.plus(HIDDEN_INTERVAL);
@@ -138,7 +138,7 @@ final class Rereads {
         });
     }
 
-    /** Whether its time is another one by now: when that runs out it is asked for without waiting. */
+    /** Whether the key's expiration has changed. If so, it is polled without backoff when the new TTL elapses. */
     private boolean isRenewed(Key key, ReadResult result) {
         return result instanceof ReadResult.Found(KeyNode node, long _)
                 && !node.expiration().equals(tree.get().entry(key).flatMap(TreeEntry::expiration));

@@ -85,7 +85,9 @@ final class RowPreviews {
         return () -> viewports.remove(viewport);
     }
 
-    /** The entry with what is known of its value and TTL. Schedules loading the rest, if the row is still visible then. */
+    /**
+     * Returns the entry with its cached preview and TTL. Missing parts are loaded later if the row is still visible.
+     */
     TreeEntry complete(TreeEntry entry) {
         Optional<TreeEntry> preview = preview(entry);
         long lease = lease(entry);
@@ -110,7 +112,10 @@ final class RowPreviews {
         load();
     }
 
-    /** Has everything read again: after a restore from a snapshot, even a mod revision may stand for another value. */
+    /**
+     * Invalidates all previews and TTLs: after a snapshot restore, even the same mod revision may have a different
+     * value.
+     */
     void invalidateAll() {
         generation++;
         ticksUntilRetry = 0;
@@ -122,7 +127,7 @@ final class RowPreviews {
         leases.invalidateAll();
     }
 
-    /** Takes the TTL of a key that was read or written elsewhere for all keys on its lease. */
+    /** Applies the TTL of a key that was read or written elsewhere to all keys on the same lease. */
     void noteTtl(KeyNode node) {
         if (node.lease() != 0 && node.expiration().isPresent()) {
             leases.put(node.lease(), node.expiration());

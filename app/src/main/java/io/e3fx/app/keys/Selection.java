@@ -7,38 +7,38 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What is chosen in the tree, by path and not by place, so that it stays when lines come and go. Immutable.
+ * The tree's selection. It stores paths rather than indexes, so it is stable when lines are added or removed.
+ * Immutable.
  *
- * @param cursor the line that the keyboard stands on; it may be a remark
- * @param anchor where a range begins that Shift extends
- * @param keys the chosen keys and directories
- * @param leftOut how many were to be chosen too, but are not because they would have been too many
+ * @param cursor the line with the keyboard cursor, which may be a placeholder row
+ * @param anchor the start of the range that Shift extends
+ * @param keys the selected keys and directories
+ * @param leftOut the number of keys that were not selected because of the limit
  */
 public record Selection(Optional<LineId> cursor, Optional<LineId> anchor, Set<Key> keys, int leftOut) {
 
-    /** As many as a plan takes, and chosen without a stall: with more it is their directory that is meant. */
+    /**
+     * As many as a plan accepts, and few enough to select without a stall. For more, the user selects their directory.
+     */
     static final int MOST_KEYS = 10_000;
 
     public Selection {
         keys = Collections.unmodifiableSet(keys);
     }
 
-    /** Nothing. */
     static Selection none() {
         return new Selection(Optional.empty(), Optional.empty(), Set.of(), 0);
     }
 
-    /** This alone. */
     static Selection only(Key key) {
         return new Selection(Optional.of(LineId.of(key)), Optional.of(LineId.of(key)), Set.of(key), 0);
     }
 
-    /** The same with the cursor elsewhere. */
     Selection withCursor(LineId id) {
         return new Selection(Optional.of(id), anchor, keys, leftOut);
     }
 
-    /** With this key if it was not chosen, else without it. */
+    /** Adds the key to the selection, or removes it if it is already selected. */
     Selection toggled(Key key) {
         Set<Key> next = new HashSet<>(keys);
         boolean isFull = !next.remove(key) && next.size() == MOST_KEYS;
@@ -48,7 +48,7 @@ public record Selection(Optional<LineId> cursor, Optional<LineId> anchor, Set<Ke
         return new Selection(Optional.of(LineId.of(key)), Optional.of(LineId.of(key)), next, isFull ? 1 : 0);
     }
 
-    /** All from the anchor to this line. */
+    /** Selects the range from the anchor to this line. */
     Selection extendedTo(LineId id, TreeLines lines) {
         int end = lines.indexOf(id);
         int start = anchor.map(lines::indexOf).orElse(-1);
@@ -68,7 +68,7 @@ public record Selection(Optional<LineId> cursor, Optional<LineId> anchor, Set<Ke
         return new Selection(Optional.of(id), anchor, next, Math.abs(end + step - place));
     }
 
-    /** All in this directory; the cursor stays. */
+    /** Selects all the children without moving the cursor. */
     Selection allOf(Children children) {
         int count = Math.min(children.size(), MOST_KEYS);
         Set<Key> next = HashSet.newHashSet(count);
@@ -78,7 +78,6 @@ public record Selection(Optional<LineId> cursor, Optional<LineId> anchor, Set<Ke
         return new Selection(cursor, anchor, next, children.size() - count);
     }
 
-    /** Whether the key is chosen. */
     public boolean contains(Key key) {
         return keys.contains(key);
     }

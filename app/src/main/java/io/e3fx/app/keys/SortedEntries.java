@@ -11,12 +11,12 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
- * Entries of one directory, sorted by key, in pieces of some hundreds: a change copies one piece and the list of
- * pieces, a place is found in a few steps, and the rest is shared with the version before. Immutable.
+ * The entries of one directory, sorted by key and stored in chunks of a few hundred. An update copies one chunk and the
+ * chunk list, and shares the rest with the previous version. Lookups use binary search. Immutable.
  */
 final class SortedEntries {
 
-    /** A piece that becomes longer is cut in two. */
+    /** A chunk that grows beyond this size is split in two. */
     private static final int LONGEST_PIECE = 1024;
 
     private static final int NEW_PIECE = 512;
@@ -24,7 +24,7 @@ final class SortedEntries {
     private static final Comparator<TreeEntry> BY_KEY = Comparator.comparing(TreeEntry::key);
     private static final SortedEntries NONE = new SortedEntries(new Piece[0]);
 
-    /** A few hundred entries, never none. */
+    /** A non-empty run of a few hundred entries. */
     private static final class Piece {
         private final TreeEntry[] entries;
         private final long soonestMillis;
@@ -61,7 +61,7 @@ final class SortedEntries {
 
     private final Piece[] pieces;
 
-    /** How many entries are in front of each piece; one more than there are pieces. */
+    /** The index of each chunk's first entry, followed by the total size. */
     private final int[] starts;
 
     private final long soonestMillis;
@@ -81,7 +81,7 @@ final class SortedEntries {
         return NONE;
     }
 
-    /** These entries in any order, no key twice. */
+    /** Sorts the entries, whose keys must be distinct. */
     static SortedEntries of(Collection<TreeEntry> entries) {
         TreeEntry[] sorted = entries.toArray(TreeEntry[]::new);
         Arrays.sort(sorted, BY_KEY);
@@ -110,7 +110,7 @@ final class SortedEntries {
         return place < 0 ? Optional.empty() : Optional.of(get(place));
     }
 
-    /** The place of the key; of one that is not there minus the place where it would be, minus 1. */
+    /** Returns the index of the key, or {@code -(insertion point) - 1} if it is absent. */
     int indexOf(Key key) {
         if (pieces.length == 0) {
             return -1;
@@ -181,7 +181,7 @@ final class SortedEntries {
         }
     }
 
-    /** The entries from this key on, as long as they fit. */
+    /** Visits the entries starting at {@code from} while they match the predicate. */
     void forEachWhile(Key from, Predicate<TreeEntry> fits, Consumer<? super TreeEntry> action) {
         int first = indexOf(from);
         int place = first < 0 ? -first - 1 : first;
@@ -191,12 +191,12 @@ final class SortedEntries {
         }
     }
 
-    /** Whether any of them will be removed by itself. */
+    /** Whether any entry has an expiration time. */
     boolean hasExpirations() {
         return soonestMillis != NEVER;
     }
 
-    /** Those whose time ran out before then; cheap while there are none. */
+    /** Visits the entries that expired before the given time. Cheap if there are none. */
     void forEachExpired(long beforeMillis, Consumer<? super TreeEntry> action) {
         if (soonestMillis >= beforeMillis) {
             return;
@@ -213,7 +213,7 @@ final class SortedEntries {
         }
     }
 
-    /** The piece that holds the key or would. */
+    /** Returns the index of the chunk in which the key belongs. */
     private int pieceFor(Key key) {
         int low = 0;
         int high = pieces.length - 1;

@@ -8,14 +8,15 @@ import java.util.stream.Collectors;
 import javafx.scene.input.Clipboard;
 import javafx.scene.input.ClipboardContent;
 
-/** Keys that were cut or copied and wait to be pasted; other programs get their paths. Confined to the FX thread. */
+/**
+ * Holds cut or copied keys until they are pasted. The system clipboard receives their paths. Confined to the FX thread.
+ */
 public final class TreeClipboard {
 
     private final KeyTreeViewModel model;
     private final TreeDrops drops;
     private Optional<ClipboardKeys> held = Optional.empty();
 
-    /** Nothing, of this tree. */
     public TreeClipboard(KeyTreeViewModel model, TreeDrops drops) {
         this.model = model;
         this.drops = drops;
@@ -26,17 +27,17 @@ public final class TreeClipboard {
         return held.isEmpty();
     }
 
-    /** Takes what is chosen, to copy it. */
+    /** Marks the selected keys to be copied on paste. */
     public void copy() {
         take(TreeDrops.Kind.COPY);
     }
 
-    /** Takes what is chosen, to move it. */
+    /** Marks the selected keys to be moved on paste. */
     public void cut() {
         take(TreeDrops.Kind.MOVE);
     }
 
-    /** Pastes into the directory where the tree stands; what was cut is pasted once. */
+    /** Pastes into the selected directory, or the selected key's parent. Cut keys can be pasted only once. */
     public void paste() {
         Key chosen = model.selectedProperty().get().orElse(Key.ROOT);
         Key directory = model.isDirectory(chosen) ? chosen : chosen.parent();
@@ -48,7 +49,7 @@ public final class TreeClipboard {
         });
     }
 
-    /** Puts the names of what is chosen on the system's clipboard. */
+    /** Copies the names of the selected keys to the system clipboard. */
     public void copyNames() {
         put(model.selectedKeys(), key -> Key.of(key.name(), key.separator()).text());
     }

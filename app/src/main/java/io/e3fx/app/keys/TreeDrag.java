@@ -24,12 +24,13 @@ import javafx.scene.layout.Region;
 import javafx.util.Duration;
 
 /**
- * Dragging in the tree: keys and directories onto directories, files from outside into them, paths out as text. Near an
- * edge the list scrolls; over a closed directory for a while it opens. Confined to the FX thread.
+ * Drag and drop in the tree. Keys, directories and external files can be dropped on directories, and paths can be
+ * dragged out as text. The list scrolls near its edges, and hovering over a directory expands it. Confined to the FX
+ * thread.
  */
 final class TreeDrag {
 
-    /** A drag begins so much later at most, while the dragged keys are read; longer would feel stuck. */
+    /** The longest that a drag's start is delayed while the dragged keys are read. More would feel unresponsive. */
     private static final long PATIENCE_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
     private static final Duration SPRING = Duration.millis(700);
@@ -54,11 +55,11 @@ final class TreeDrag {
     private double step;
 
     /**
-     * Dragging in one tree.
+     * Creates the drag handler for one tree.
      *
-     * @param lineAt the line at a height in the list
-     * @param mark marks the directory that would take what is dragged
-     * @param scroll scrolls by so many pixels
+     * @param lineAt returns the line at a y coordinate
+     * @param mark highlights the target directory
+     * @param scroll scrolls by the given number of pixels
      */
     TreeDrag(
             KeyTreeViewModel model,
@@ -101,12 +102,12 @@ final class TreeDrag {
         });
     }
 
-    /** Takes these up, as a drag does. */
+    /** Sets the keys that are being dragged. */
     void take(List<Key> keys) {
         dragged = Optional.of(keys);
     }
 
-    /** Where what is dragged would land on the line. */
+    /** Returns the target directory for a drop on this line. */
     Optional<Key> target(TreeLine line, List<File> files, TreeDrops.Kind kind) {
         if (dragged.isPresent()) {
             return new ClipboardKeys(dragged.get(), kind).target(line);
@@ -114,7 +115,7 @@ final class TreeDrag {
         return files.isEmpty() ? Optional.empty() : Optional.of(ClipboardKeys.directoryOf(line));
     }
 
-    /** Lets what is dragged go on the line; false if it can not be there. */
+    /** Drops the dragged keys or files on the line; returns false if it is not a valid target. */
     boolean drop(TreeLine line, List<File> files, TreeDrops.Kind kind) {
         Optional<Key> directory = target(line, files, kind);
         Optional<List<Key>> keys = dragged;
@@ -130,8 +131,8 @@ final class TreeDrag {
     }
 
     /**
-     * What is dragged must be known when the drag begins, and only dragged keys are read: so the beginning
-     * waits for them once the mouse has moved far enough.
+     * Delays drag detection until the keys have been read. A drag's content must be known when it starts, but the keys
+     * are read only once the mouse has moved far enough.
      */
     private void hold(MouseEvent move) {
         if (!move.isDragDetect() || !isPrimary) {
@@ -148,7 +149,7 @@ final class TreeDrag {
         }
     }
 
-    /** With control held, the press that begins the drag has taken its own line out of the selection. */
+    /** Returns the selected keys plus the pressed one, which a press with Control held has just deselected. */
     private List<Key> wanted() {
         return Stream.concat(model.selectedKeys().stream(), pressed.stream())
                 .filter(key -> !key.isRoot())
@@ -217,8 +218,8 @@ final class TreeDrag {
     }
 
     /**
-     * GTK proposes to copy as long as no key is held, so that what it proposes can not tell a plain drag, which moves, from
-     * one that is to copy: what counts is the key that is held when the drag begins.
+     * Decides by the modifier held when the drag starts. GTK proposes a copy even without a modifier, so its transfer
+     * mode cannot distinguish a move from a copy.
      */
     private static boolean isCopy(MouseEvent drag) {
         return drag.isControlDown() || drag.isAltDown();

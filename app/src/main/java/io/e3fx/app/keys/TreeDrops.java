@@ -4,10 +4,9 @@ import io.e3fx.launcher.client.Key;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Does what was dropped or pasted into the tree, after showing what that means. Confined to the FX thread. */
+/** Handles drops and pastes in the tree, after previewing their effect. Confined to the FX thread. */
 public interface TreeDrops {
 
-    /** Whether the originals go. */
     enum Kind {
         MOVE,
         COPY
@@ -16,16 +15,16 @@ public interface TreeDrops {
     /** Moves or copies keys and directories into a directory. */
     void transfer(List<Key> keys, Key directory, Kind kind);
 
-    /** Makes keys of files in a directory. */
+    /** Imports files as keys into a directory. */
     void files(List<Path> files, Key directory);
 
-    /** Begins to read these into memory, in case they are dragged out of the window as files. */
+    /** Starts reading the keys into memory, in case they are dragged out of the window as files. */
     void prepareFiles(List<Key> keys);
 
-    /** Whether they are still being read. */
+    /** Whether the dragged keys are still being read. */
     boolean isPreparingFiles();
 
-    /** The paths that the files of these will have; empty unless they have been read. */
+    /** The paths that the keys' files will have; empty until the keys have been read. */
     List<Path> preparedFiles(List<Key> keys);
 
     /** Begins to write the prepared files, because the drag has left the window. */

@@ -9,17 +9,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A key or directory as the tree keeps it: with the beginning of its value only, so that a million of them fit into the
- * memory and none can be taken for the key itself. Immutable.
+ * A key or directory in the tree. It holds only a preview of the value, so that a million entries fit in memory, and is
+ * a separate type so that it cannot be mistaken for the complete key. Immutable.
  *
- * @param key the whole path
- * @param isDirectory whether it is a directory
- * @param glance the beginning of the value in one line; empty for directories
- * @param lacksValue whether it is a key that was listed without its value
- * @param expiration when the cluster removes it; in the tree absent for a lease, see {@link LeaseExpirations}
- * @param lease the ID of its v3 lease; 0: none
- * @param modRevision the index of its last change
- * @param createRevision the index at which it was made
+ * @param key the full path
+ * @param glance the start of the value on one line; empty for directories
+ * @param lacksValue whether the key was listed without its value
+ * @param expiration the expiration time; in the tree, absent for a leased key (see {@link LeaseExpirations})
+ * @param lease the ID of the v3 lease, or 0 for none
  */
 public record TreeEntry(
         Key key,
@@ -31,10 +28,9 @@ public record TreeEntry(
         long modRevision,
         long createRevision) {
 
-    /** More of a value than this is not shown in a line. */
+    /** The maximum length of a value preview. */
     static final int GLANCE_CHARACTERS = 100;
 
-    /** What the tree keeps of a node. */
     public static TreeEntry of(KeyNode node) {
         return new TreeEntry(
                 node.key(),
@@ -47,7 +43,7 @@ public record TreeEntry(
                 node.createRevision());
     }
 
-    /** A directory of which nothing is known but that it is there. */
+    /** Creates an entry for a directory that is only known to exist. */
     static TreeEntry directory(Key key, long createRevision) {
         return new TreeEntry(key, true, "", false, Optional.empty(), 0, createRevision, createRevision);
     }
@@ -57,17 +53,19 @@ public record TreeEntry(
         return new TreeEntry(marker.key(), true, "", false, Optional.empty(), 0, marker.modRevision(), 0);
     }
 
-    /** Whether it has a lease whose TTL was not read. */
+    /** Whether the key has a lease whose TTL has not been read. */
     boolean hasUnknownTtl() {
         return lease != 0 && expiration.isEmpty();
     }
 
-    /** The same with what was loaded for its row. */
+    /** Returns a copy with the lazily loaded preview, lease and expiration. */
     TreeEntry with(String preview, long leaseId, Optional<Instant> end) {
         return new TreeEntry(key, isDirectory, preview, lacksValue, end, leaseId, modRevision, createRevision);
     }
 
-    /** A directory as the API tells it; its time to live is that of when it is asked for. */
+    /**
+     * Converts a directory entry to a node. The remaining TTL is omitted because it depends on the time of the read.
+     */
     KeyNode asDirectory() {
         if (!isDirectory) {
             throw new IllegalStateException(key + " is not a directory");
@@ -76,17 +74,17 @@ public record TreeEntry(
                 key, Optional.empty(), true, expiration, Optional.empty(), List.of(), modRevision, createRevision);
     }
 
-    /** Whether they mean anything: a directory of the v3 API is there with its keys, and has no revision of its own. */
+    /** Whether the revisions are meaningful. A v3 directory is implied by its keys and has no revision of its own. */
     boolean hasIndexes() {
         return createRevision > 0;
     }
 
-    /** How its row names it. */
+    /** The display name. */
     public String name() {
         return key.label();
     }
 
-    /** Whether listings leave it out. */
+    /** Whether listings omit this entry. */
     public boolean isHidden() {
         return key.isHidden();
     }

@@ -5,20 +5,20 @@ import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 import javafx.scene.input.KeyEvent;
 
-/** What the keys of the keyboard do in the tree. Confined to the FX thread. */
+/** Keyboard handling for the tree. Confined to the FX thread. */
 final class TreeKeys {
 
     private final KeyTreeViewModel model;
     private final IntSupplier page;
     private final Consumer<Key> open;
 
-    /** Where the cursor was when its line was there last. */
+    /** The cursor's last known index, used if its line disappears. */
     private int lastPlace;
 
     /**
-     * Keys of one tree.
+     * Creates the handler for one tree.
      *
-     * @param page how many lines are in sight
+     * @param page supplies the number of visible lines
      * @param open opens a key
      */
     TreeKeys(KeyTreeViewModel model, IntSupplier page, Consumer<Key> open) {
@@ -27,7 +27,7 @@ final class TreeKeys {
         this.open = open;
     }
 
-    /** Does what the key stands for and consumes it, if it stands for anything. */
+    /** Handles and consumes the key press if it is bound to an action. */
     void pressed(KeyEvent press) {
         if (press.isAltDown()) {
             return;

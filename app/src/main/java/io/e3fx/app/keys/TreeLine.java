@@ -5,29 +5,28 @@ import io.e3fx.launcher.client.Key;
 /**
  * One visible line of the tree. Immutable.
  *
- * @param depth how far it is from the root, which has 0
- * @param state whether it can be opened, and is
+ * @param depth the nesting level; 0 for the root
  */
 public record TreeLine(TreeRow row, int depth, State state) {
 
-    /** Whether there is something below. */
+    /** The line's expansion state. */
     public enum State {
         LEAF,
         CLOSED,
         OPEN
     }
 
-    /** What stays the same while the content changes. */
+    /** The line's identity, which is stable when its content changes. */
     public LineId id() {
         return row.id();
     }
 
-    /** The key or directory, or the directory that a remark is about. */
+    /** The path of the key or directory. For a placeholder row, the directory that it belongs to. */
     public Key key() {
         return row.path();
     }
 
-    /** Whether it stands for a key or directory. */
+    /** Whether the line is a key or directory rather than a placeholder. */
     public boolean isNode() {
         return row instanceof TreeRow.Node;
     }

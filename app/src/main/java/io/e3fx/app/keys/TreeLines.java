@@ -9,13 +9,13 @@ import java.util.OptionalInt;
 import java.util.function.Function;
 
 /**
- * The visible lines of the tree: the directory at its top, and below each open directory its children. A line is made when it is asked
- * for; only open directories cost memory, and finding a line or its place takes a few steps for each level, however many
- * there are. Immutable.
+ * The visible lines of the tree: the top directory, and the children of each expanded directory. Lines are created on
+ * demand, so only expanded directories use memory. Looking up a line or its index takes a binary search per level.
+ * Immutable.
  */
 public final class TreeLines {
 
-    /** What is shown right below a directory: children, or one remark instead. */
+    /** The rows directly under a directory: its children, or a single placeholder. */
     record Contents(Children children, Optional<TreeRow> remark) {
         static Contents of(Children children) {
             return new Contents(children, Optional.empty());
@@ -27,18 +27,18 @@ public final class TreeLines {
     }
 
     /**
-     * The lines below one open directory.
+     * The lines under one expanded directory.
      *
-     * @param opened the open directories in it, in their order
-     * @param size all lines, those of the open directories too
+     * @param opened its expanded subdirectories, in order
+     * @param size the number of lines, including those of the subdirectories
      */
     private record Section(Contents contents, List<Opened> opened, int size, int depth) {}
 
     /**
-     * An open directory in a section.
+     * An expanded subdirectory in a section.
      *
-     * @param place its place among the children
-     * @param start the place of its first line among the section's lines
+     * @param place its index among the children
+     * @param start the index of its first child line within the section
      */
     private record Opened(int place, int start, Section section) {
         int end() {
@@ -47,9 +47,9 @@ public final class TreeLines {
     }
 
     /**
-     * One line that is the section's own.
+     * A line that belongs directly to a section.
      *
-     * @param entry absent: it is the section's remark
+     * @param entry absent for the section's placeholder
      */
     private record Spot(Section section, Optional<TreeEntry> entry, boolean isOpen) {}
 
@@ -63,17 +63,17 @@ public final class TreeLines {
         this.root = root;
     }
 
-    /** The root of the keyspace alone. */
+    /** Returns a list with only the root line. */
     static TreeLines none() {
         return new TreeLines(KeyTree.empty(), Key.ROOT, Optional.empty());
     }
 
     /**
-     * The lines of what is open.
+     * Builds the lines for the expanded directories.
      *
      * @param top the directory in the first line
-     * @param contents what is below an open directory
-     * @param openIn the open directories among the children of one, sorted
+     * @param contents returns the rows under an expanded directory
+     * @param openIn returns a directory's expanded children, sorted
      */
     static TreeLines of(
             KeyTree tree,
@@ -84,12 +84,10 @@ public final class TreeLines {
         return new TreeLines(tree, top, isTopOpen ? Optional.of(section(top, 1, contents, openIn)) : Optional.empty());
     }
 
-    /** How many there are. */
     public int size() {
         return 1 + root.map(Section::size).orElse(0);
     }
 
-    /** The line at this place, the first at 0. */
     public TreeLine get(int place) {
         if (place == 0) {
             return line(TreeEntry.directory(top, 0), 0, root.isPresent());
@@ -104,12 +102,12 @@ public final class TreeLines {
         return line(spot.entry().get(), spot.section().depth(), spot.isOpen());
     }
 
-    /** The key or directory at this place, without the rest of its line; absent for a remark. */
+    /** Returns the path at this index without building its line; absent for a placeholder. */
     Optional<Key> keyAt(int place) {
         return place == 0 ? Optional.of(top) : spot(place).entry().map(TreeEntry::key);
     }
 
-    /** What is at this place, which is not the first. */
+    /** Locates the line at this index, which must be positive. */
     private Spot spot(int place) {
         Section section = root.orElseThrow(() -> new IndexOutOfBoundsException(place));
         int left = place - 1;
@@ -128,7 +126,7 @@ public final class TreeLines {
         }
     }
 
-    /** The place of the line of this identity; less than 0 when it is not visible. */
+    /** Returns the line's index, or a negative number if it is not visible. */
     public int indexOf(LineId id) {
         if (id.equals(LineId.of(top))) {
             return 0;
@@ -189,7 +187,7 @@ public final class TreeLines {
         return new TreeLine(new TreeRow.Node(entry, count), depth, state);
     }
 
-    /** The last open directory whose first line is at or before this place; -1 if there is none. */
+    /** Returns the last expanded directory whose lines start at or before this index, or -1 if there is none. */
     private static int openedBefore(Section section, int left) {
         int low = -1;
         int high = section.opened().size() - 1;
@@ -204,7 +202,7 @@ public final class TreeLines {
         return low;
     }
 
-    /** Which of the open directories the child at this place is; less than 0 if none. */
+    /** Returns the child's position among the expanded directories, or a negative number if it is not expanded. */
     private static int find(Section section, int place) {
         int low = 0;
         int high = section.opened().size() - 1;
@@ -223,7 +221,7 @@ public final class TreeLines {
         return -low - 1;
     }
 
-    /** How many lines are before that of the child, in its section. */
+    /** Returns the number of lines before the child's line in its section. */
     private static int offset(Section section, int place) {
         int found = find(section, place);
         int before = found >= 0 ? found : -found - 1;

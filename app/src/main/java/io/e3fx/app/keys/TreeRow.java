@@ -3,21 +3,21 @@ package io.e3fx.app.keys;
 import io.e3fx.launcher.client.Key;
 import java.util.OptionalInt;
 
-/** What one line of the tree is about. Immutable. */
+/** The content of one line of the tree. Immutable. */
 public sealed interface TreeRow {
 
-    /** What stays the same while the line's content changes. */
+    /** The line's identity, which is stable when its content changes. */
     default LineId id() {
         return new LineId(path(), !(this instanceof Node));
     }
 
-    /** The directory that a remark is about, or the path of a key or directory. */
+    /** The path of the key or directory. For a placeholder row, the directory that it belongs to. */
     Key path();
 
     /**
      * A key or directory.
      *
-     * @param count the children of a loaded directory
+     * @param count the number of children of a loaded directory
      */
     record Node(TreeEntry entry, OptionalInt count) implements TreeRow {
 
@@ -30,26 +30,26 @@ public sealed interface TreeRow {
     /**
      * A directory is being read.
      *
-     * @param children how many of its children have come
-     * @param bytes how much of the answer has come
+     * @param children the number of children received so far
+     * @param bytes the number of bytes received so far
      */
     record Loading(Key path, int children, long bytes) implements TreeRow {}
 
     /** A directory has nothing to show. */
     record Nothing(Key path, Reason reason) implements TreeRow {}
 
-    /** A directory could not be read; choosing the line tries again. */
+    /** A directory could not be read. Activating the line retries. */
     record Unreadable(Key path, String problem) implements TreeRow {}
 
     /** Why nothing is shown. */
     enum Reason {
         /** There are no visible children. */
         EMPTY,
-        /** The filter leaves none. */
+        /** No child matches the filter. */
         FILTERED,
-        /** The filter leaves none of what was read, and there are directories that were not read. */
+        /** Nothing loaded matches the filter, but some directories have not been loaded. */
         FILTERED_SO_FAR,
-        /** The reading was given up; choosing the line reads again. */
+        /** Loading was cancelled. Activating the line retries. */
         CANCELLED,
         /** There are more than {@link DirectoryLoads#MOST_CHILDREN}. */
         TOO_MANY

@@ -7,29 +7,29 @@ import java.util.function.Function;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 
-/** What is chosen in the tree, and which of it is shown beside. Confined to the FX thread. */
+/** The tree's selection, and the one selected path that is shown beside the tree. Confined to the FX thread. */
 final class TreeSelection {
 
     private final ReadOnlyObjectWrapper<Selection> selection = new ReadOnlyObjectWrapper<>(Selection.none());
     private final ReadOnlyObjectWrapper<Optional<Key>> selected = new ReadOnlyObjectWrapper<>(Optional.empty());
 
-    /** The path that was chosen last. */
+    /** The most recently selected path. */
     ReadOnlyObjectProperty<Optional<Key>> selectedProperty() {
         return selected.getReadOnlyProperty();
     }
 
-    /** All that is chosen, and where the keyboard stands. */
+    /** The whole selection and the keyboard cursor. */
     ReadOnlyObjectProperty<Selection> selectionProperty() {
         return selection.getReadOnlyProperty();
     }
 
-    /** Chooses a path alone. */
+    /** Selects only this path. */
     void select(Optional<Key> key) {
         selected.set(key);
         selection.set(key.map(Selection::only).orElse(Selection.none()));
     }
 
-    /** Chooses a visible line, or just stands on it when it is a remark. */
+    /** Selects a visible line. For a placeholder row, only moves the cursor. */
     void choose(LineId id, Choice how, TreeLines lines) {
         Selection before = selection.get();
         Selection next = switch (how) {
@@ -44,10 +44,10 @@ final class TreeSelection {
     }
 
     /**
-     * Chooses all in the directory in which the cursor stands.
+     * Selects all entries of the directory that contains the cursor.
      *
-     * @param top beside it there is nothing
-     * @param shown the children of a directory
+     * @param top the top directory, which has no siblings
+     * @param shown returns a directory's visible children
      */
     void chooseSiblings(Key top, Function<Key, Optional<Children>> shown) {
         selection
@@ -59,7 +59,7 @@ final class TreeSelection {
                 .ifPresent(children -> selection.set(selection.get().allOf(children)));
     }
 
-    /** After a directory was closed the cursor does not stand on what is no longer seen. */
+    /** Selects a directory that was just collapsed if the cursor was inside it. */
     void closed(Key directory) {
         boolean isCursorBelow = selection
                 .get()

@@ -12,7 +12,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** The keys that a tree reads, which can be replaced. Thread-safe. */
+/** A replaceable source of keys for a tree. Thread-safe. */
 final class TreeSource implements KeyAccess {
 
     private volatile KeyAccess keys;

@@ -1,7 +1,7 @@
 package io.e3fx.app.kubernetes;
 
 /**
- * Which of the parts of an object that are hidden by default are shown.
+ * Selects which normally hidden parts of a Kubernetes object are shown.
  *
  * @param managedFields whether {@code metadata.managedFields} is shown
  * @param secrets whether the data of a Secret is shown instead of a mask

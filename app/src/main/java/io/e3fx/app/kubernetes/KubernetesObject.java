@@ -44,7 +44,7 @@ public final class KubernetesObject {
                         && Stream.of("apiVersion", "metadata", "uid").allMatch(value.text()::contains));
     }
 
-    /** Recognizes an object; of the protobuf form only the header is read. */
+    /** Recognizes an object. For the protobuf form, only the header is read. */
     public static Optional<KubernetesObject> of(Bytes value) {
         return isProtobuf(value) ? ofProtobuf(value) : ofJson(value);
     }
@@ -85,16 +85,16 @@ public final class KubernetesObject {
         return kind + " (" + apiVersion + ")";
     }
 
-    /** Whether it has data that is masked by default. */
+    /** Whether this is a Secret, whose data is masked by default. */
     public boolean isSecret() {
         return kind.equals("Secret") && apiVersion.equals("v1");
     }
 
     /**
-     * The object as {@code kubectl get -o yaml} prints it; empty if it is damaged or too large. A masked Secret is never empty, so
-     * that no caller falls back to showing its bytes.
+     * The object as {@code kubectl get -o yaml} prints it; empty if it is corrupt or too large. A masked Secret is
+     * never empty, so that no caller falls back to showing its bytes.
      *
-     * @param modRevision becomes {@code resourceVersion}, which is not stored; 0 to leave it out
+     * @param modRevision becomes {@code resourceVersion}, which is not stored; 0 to omit it
      */
     public Optional<String> yaml(long modRevision, Disclosure disclosure) {
         return yaml(modRevision, disclosure, this, "");

@@ -19,7 +19,7 @@ public final class Protobuf {
 
     /** Whether the value is plausibly a protobuf message rather than text or other binary data. */
     public static boolean isMessage(Bytes value) {
-        // The tag of fields 1 to 3 is a control character; ordinary text ends here without being copied.
+        // The tag of fields 1 to 3 is a control character, so ordinary text is ruled out here without being copied.
         if (value.isEmpty()
                 || (value.isText() && Byte.toUnsignedInt(value.slice(0, 1).toArray()[0]) >= ' ')) {
             return false;
@@ -43,7 +43,7 @@ public final class Protobuf {
         }
     }
 
-    /** The fields under their numbers; a number that occurs several times has a list. */
+    /** Maps field numbers to values. A repeated field maps to a list. */
     static Map<Object, Object> byNumber(Wire wire, List<Wire.Field> fields, int depth) {
         Map<Object, Object> message = new LinkedHashMap<>();
         fields.stream().collect(Collectors.groupingBy(Wire.Field::number)).forEach((number, repeated) -> {

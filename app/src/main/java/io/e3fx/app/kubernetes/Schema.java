@@ -53,7 +53,7 @@ final class Schema {
     /** A message type with its simple name and its fields by number. */
     record Type(String name, boolean isMapEntry, Map<Integer, FieldDescriptorProto> fields) {
 
-        /** Whether JSON leaves out this value of a singular field. */
+        /** Whether JSON omits this value of a singular field. */
         boolean omits(FieldDescriptorProto field, Object value) {
             return switch (value) {
                 case String text -> text.isEmpty() && !isListed(KEPT_EMPTY_STRINGS, field);
@@ -70,7 +70,7 @@ final class Schema {
 
     private Schema() {}
 
-    /** The type of an object. Of a kind that has no descriptor, only the metadata is known. */
+    /** The type of an object. For a kind without a descriptor, only the metadata is known. */
     static Type of(String apiVersion, String kind) {
         return packageOf(apiVersion)
                 .map(name -> TYPES.get(name + "." + kind))

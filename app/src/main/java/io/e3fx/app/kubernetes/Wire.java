@@ -8,7 +8,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Splits protobuf messages into fields, one level at a time and without copying. One instance has the budget of one value. */
+/**
+ * Splits protobuf messages into fields, one level at a time and without copying. Use one instance per value, because
+ * the field limit applies per instance.
+ */
 final class Wire {
 
     /** The deepest nesting that is decoded; it bounds every recursion in this package. */

@@ -20,7 +20,7 @@ final class LeaseTable extends TableView<Lease> {
 
     private static final int MAX_PREVIEWED_KEYS = 5;
 
-    /** Holds the longest header; narrower columns do not shrink. */
+    /** Fits the longest header. Columns that are narrower to begin with do not shrink. */
     private static final double MIN_COLUMN_WIDTH = 135;
 
     private final LeasesViewModel model;

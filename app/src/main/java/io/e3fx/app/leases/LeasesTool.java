@@ -28,7 +28,6 @@ public final class LeasesTool implements LeasesView.Actions, Tool {
     /** Opens the page. */
     public static final AppCommand OPEN = new AppCommand(ID, Icon.CLOCK, "Shortcut+3", AppCommand.Place.RAIL);
 
-    /** What the menu has of it. */
     public static final List<AppCommand> COMMANDS = List.of(OPEN);
 
     private final Page page;
@@ -37,16 +36,16 @@ public final class LeasesTool implements LeasesView.Actions, Tool {
     private Runnable showKeys = () -> {};
 
     /**
-     * For the cluster of this page.
+     * Creates the tool.
      *
-     * @param leases its leases; absent where its API has none
+     * @param leases empty if the page's API does not support leases
      */
     public LeasesTool(Page page, Optional<LeasesViewModel> leases) {
         this.page = page;
         this.model = leases;
     }
 
-    /** Where the API has no leases, the page says so. */
+    /** Adds the Leases page, or a placeholder if the API does not support leases. */
     @Override
     public void addTo(CommandTable commands, ToolPanes panes) {
         showKeys = () -> commands.run(AppCommand.FOCUS_TREE);

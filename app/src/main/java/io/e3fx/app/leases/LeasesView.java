@@ -31,18 +31,18 @@ import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.VBox;
 
-/** The leases of a cluster with their time counting down, the keys of the chosen one, and what can be done with it. */
+/** Shows a cluster's leases with their remaining TTLs, and the keys and actions of the selected lease. */
 public final class LeasesView extends BorderPane implements AutoCloseable {
 
-    /** What the pane asks of the page around it. */
+    /** The actions that the view delegates to its page. */
     public interface Actions {
         /** Shows a key in the tree. */
         void reveal(Key key);
 
-        /** Puts the ID of a lease on the clipboard and says so. */
+        /** Copies the lease ID to the clipboard and notifies the user. */
         void copy(Lease lease);
 
-        /** Asks whether to end a lease with its keys, and does it. */
+        /** Revokes the lease, which deletes its keys, after a confirmation. */
         void revoke(Lease lease);
     }
 
@@ -72,7 +72,7 @@ public final class LeasesView extends BorderPane implements AutoCloseable {
     private boolean isReadOnly;
     private boolean isShowing;
 
-    /** Shows the model; it is read while the pane is in a window. */
+    /** Creates the view. Leases are polled while it is in a scene. */
     public LeasesView(LeasesViewModel model, Texts texts, ProblemTexts sentences, Actions actions) {
         this.model = model;
         this.texts = texts;
@@ -120,7 +120,6 @@ public final class LeasesView extends BorderPane implements AutoCloseable {
         subscriptions.close();
     }
 
-    /** Whether it is known that nothing can be changed. */
     public void setReadOnly(boolean isReadOnlyNow) {
         isReadOnly = isReadOnlyNow;
         time.setDisable(isReadOnly);
@@ -303,7 +302,7 @@ public final class LeasesView extends BorderPane implements AutoCloseable {
                 : sentences.apply(why);
     }
 
-    /** A key by the name that other programs know. */
+    /** Shows a key by its full name. */
     private final class KeyCell extends ListCell<Key> {
         KeyCell() {
             setOnMouseClicked(_ -> Optional.ofNullable(getItem()).ifPresent(actions::reveal));

@@ -22,16 +22,13 @@ import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.util.Subscription;
 
-/**
- * The leases of a cluster, read again and again while somebody looks at them, and those that are kept alive from here.
- * Confined to the FX thread.
- */
+/** Polls a cluster's leases while they are on screen, and keeps leases alive on request. Confined to the FX thread. */
 public final class LeasesViewModel implements AutoCloseable {
 
     private static final Duration LONGEST_PAUSE = Duration.ofSeconds(5);
     private static final Duration SHORTEST_PAUSE = Duration.ofSeconds(1);
 
-    /** Reading takes a tenth of the time at most: each lease is asked for by itself. */
+    /** Each lease needs its own request, so polling is limited to a tenth of the elapsed time. */
     private static final int REST = 10;
 
     private final ClusterLeases leases;
@@ -48,7 +45,6 @@ public final class LeasesViewModel implements AutoCloseable {
     private final Map<Long, Subscription> renewals = new HashMap<>();
     private Instant next = Instant.MIN;
 
-    /** Knows no lease yet. */
     public LeasesViewModel(ClusterLeases leases, Background background, InstantSource clock) {
         this.leases = leases;
         this.background = background;
@@ -62,24 +58,24 @@ public final class LeasesViewModel implements AutoCloseable {
     }
 
     /**
-     * Tells which lease is no longer kept alive although nobody here said so, and what is in the way; nothing is when the lease
-     * has ended.
+     * Sets the listener for keep-alives that stop unexpectedly. It receives the lease ID and the failure, which is
+     * empty if the lease no longer exists.
      */
     public void onEnded(BiConsumer<? super Long, ? super Optional<Problem>> listener) {
         ended = listener;
     }
 
-    /** The leases when they were read last; absent before that. */
+    /** The leases as last read; empty before the first read. */
     public ReadOnlyObjectProperty<Optional<ClusterLeases.Listed>> listedProperty() {
         return listed.getReadOnlyProperty();
     }
 
-    /** Why they could not be read the last time. */
+    /** The failure of the last read, if any. */
     public ReadOnlyObjectProperty<Optional<Problem>> problemProperty() {
         return problem.getReadOnlyProperty();
     }
 
-    /** The ID of the lease that is looked at. */
+    /** The ID of the selected lease. */
     public ReadOnlyObjectProperty<Optional<Long>> chosenProperty() {
         return chosen.getReadOnlyProperty();
     }
@@ -94,7 +90,7 @@ public final class LeasesViewModel implements AutoCloseable {
         return now.getReadOnlyProperty();
     }
 
-    /** Reads the leases when it is time to; to be called some times a second while somebody looks. */
+    /** Reads the leases if a poll is due. Call it a few times per second while they are on screen. */
     public void tick() {
         now.set(clock.instant());
         if (!now.get().isBefore(next)) {
@@ -102,7 +98,7 @@ public final class LeasesViewModel implements AutoCloseable {
         }
     }
 
-    /** Looks at a lease, which may be too new to be listed. */
+    /** Selects a lease, and refreshes the list if the lease is not in it yet. */
     public void choose(long id) {
         chosen.set(Optional.of(id));
         if (leases().stream().noneMatch(lease -> lease.id() == id)) {
@@ -111,9 +107,9 @@ public final class LeasesViewModel implements AutoCloseable {
     }
 
     /**
-     * Makes a lease and looks at it.
+     * Grants a lease and selects it.
      *
-     * @param done told its ID, or why there is none
+     * @param done receives the lease ID or the failure
      */
     public void grant(Duration time, Consumer<? super Result<Long>> done) {
         var _ = background.runInterruptibly(() -> leases.grant(time), result -> {
@@ -124,7 +120,7 @@ public final class LeasesViewModel implements AutoCloseable {
         });
     }
 
-    /** Renews a lease in time, until {@link #release} or {@link #close()}. */
+    /** Keeps renewing a lease until {@link #release} or {@link #close()} is called. */
     public void keepAlive(long id) {
         if (!renewals.containsKey(id)) {
             renewals.put(id, background.runInterruptibly(() -> leases.keepAlive(id), why -> {
@@ -135,7 +131,7 @@ public final class LeasesViewModel implements AutoCloseable {
         }
     }
 
-    /** Lets a lease end with its time again. */
+    /** Stops renewing a lease, so that it can expire. */
     public void release(long id) {
         Subscription renewal = renewals.remove(id);
         if (renewal != null) {
@@ -146,9 +142,9 @@ public final class LeasesViewModel implements AutoCloseable {
     }
 
     /**
-     * Ends a lease and removes its keys, if it has no others than were shown.
+     * Revokes a lease and deletes its keys, unless it has keys that the user was not shown.
      *
-     * @param done told what {@link ClusterLeases#revoke} says
+     * @param done receives the result of {@link ClusterLeases#revoke}
      */
     public void revoke(Lease shown, Consumer<? super Result<Optional<Lease>>> done) {
         boolean wasKept = kept.get().contains(shown.id());
@@ -193,7 +189,7 @@ public final class LeasesViewModel implements AutoCloseable {
         next = end.plus(pause(end, Duration.between(began, end)));
     }
 
-    /** What is about to end is soon looked at again: it may be renewed. */
+    /** Polls sooner when a lease is about to expire, because it may be renewed. */
     private Duration pause(Instant end, Duration taken) {
         Duration rest = max(SHORTEST_PAUSE, taken.multipliedBy(REST));
         Duration soonest = leases().stream()

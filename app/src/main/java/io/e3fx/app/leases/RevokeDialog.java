@@ -10,18 +10,18 @@ import javafx.scene.control.Label;
 import javafx.scene.control.ListView;
 import javafx.stage.Window;
 
-/** Names the keys that go with a lease before it is ended. */
+/** Confirms revoking a lease, and lists the keys that will be deleted with it. */
 final class RevokeDialog extends RequestDialog {
 
-    /** Nobody reads more. */
+    /** A longer list would not be read. */
     private static final int NAMED = 100;
 
     private final Runnable revoke;
 
     /**
-     * Asks.
+     * Creates the dialog.
      *
-     * @param sentence what is said of the keys
+     * @param sentence explains what happens to the keys
      */
     RevokeDialog(Window owner, Lease lease, String sentence, Texts texts, Runnable revoke) {
         super(

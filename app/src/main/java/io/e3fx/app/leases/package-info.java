@@ -1,4 +1,4 @@
-/** The leases of a cluster: what the times of keys hang on in the v3 API. */
+/** The Leases page. In the v3 API, a key gets its TTL from a lease. */
 @NullMarked
 package io.e3fx.app.leases;
 

@@ -9,7 +9,7 @@ interface ClusterChange<C> {
 
     void apply(C cluster) throws ClusterException, InterruptedException;
 
-    /** Applies it, and returns the message if it failed. An interruption is not a failure. */
+    /** Runs the operation and returns the error message if it failed. An interruption is not a failure. */
     default Optional<String> attempt(C cluster, ClusterTexts texts) {
         try {
             apply(cluster);

@@ -13,60 +13,63 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** What the window wants of the local cluster. Its methods wait, unless they say otherwise; none is for the FX thread. Thread-safe. */
+/**
+ * The operations that the app needs on a local cluster. Methods block unless documented otherwise, and blocking methods
+ * must not be called on the FX thread. Thread-safe.
+ */
 public interface ClusterControl {
 
-    /** Where the members that serve come from. */
+    /** Who started the running members. */
     enum Origin {
         STARTED,
-        /** Left running by an earlier run of this application, or by the command line. They are marked to stay. */
+        /** Left running by an earlier run of the app or by the command line. They keep running when the app exits. */
         FOUND
     }
 
-    /** Whether the members go on when this application ends. */
+    /** Whether the members keep running when the app exits. */
     enum Staying {
         ENDS_WITH_APP,
         KEPT_RUNNING
     }
 
-    /** What starting came to. Immutable. */
+    /** The result of starting the cluster. Immutable. */
     sealed interface Outcome {
-        /** All members serve that can; {@link ClusterControl#trouble} says what keeps others from it. */
+        /** Every member that could start is ready; {@link ClusterControl#trouble} explains any that are not. */
         record Ready(List<Endpoint> endpoints, Origin origin) implements Outcome {}
 
         /**
-         * It was not possible.
+         * The cluster could not be started.
          *
-         * @param sentence why, and what to do
-         * @param running where it runs already, started by someone else
+         * @param sentence the reason and the remedy
+         * @param running the cluster's endpoints, if another process is already running it
          */
         record Failed(String sentence, List<Endpoint> running) implements Outcome {}
 
-        /** It was given up on request. */
         record Cancelled() implements Outcome {}
     }
 
-    /** Where everything of the cluster is kept. Does not wait. */
+    /** The folder with all of the cluster's files. Does not block. */
     Path folder();
 
     /**
-     * Starts all members that do not run, and waits until they serve. Some that cannot start keep no other from it.
+     * Starts all stopped members and waits until they are ready. A member that fails to start does not hold up the
+     * others.
      *
-     * @param spec of a cluster that does not exist yet
-     * @param prepared is told the members when folder and ports are settled
-     * @param events is told each step
+     * @param spec used if the cluster does not exist yet
+     * @param prepared receives the members once their folders and ports are assigned
+     * @param events receives each step
      */
     Outcome start(ClusterSpec spec, Consumer<List<MemberLayout>> prepared, Consumer<ClusterEvent> events);
 
     /**
-     * Takes over members that were left running, and starts none.
+     * Takes ownership of members that were left running, without starting any.
      *
-     * @param events is told what happens to them
-     * @return absent when there are none, or they cannot be taken over now
+     * @param events receives their later events
+     * @return empty if there are none, or if they cannot be adopted now
      */
     Optional<Outcome.Ready> adopt(Consumer<ClusterEvent> events);
 
-    /** Says whether the members go on when this application ends; an answer is what went wrong. */
+    /** Sets whether the members keep running when the app exits. Returns the error message, if any. */
     Optional<String> stay(Staying staying);
 
     /** The log of a member, running or not; absent when there is no such member. */
@@ -75,33 +78,36 @@ public interface ClusterControl {
     /** Executes commands on members; absent unless the app owns the cluster. */
     Optional<Order.Receiver> orders();
 
-    /** Stops all members, even if they were to stay, and gives the cluster up. */
+    /** Stops all members, even if they are set to keep running, and releases the cluster. */
     void stopAll();
 
-    /** Gives the cluster up, and stops its members unless they are to stay. */
+    /** Releases the cluster, and stops its members unless they are set to keep running. */
     void close();
 
-    /** Returns when somebody else has stopped all members, or the cluster was given up. */
+    /** Blocks until another process has stopped all members, or the cluster has been released. */
     void awaitDown();
 
-    /** Whether no member of it has a process, whoever started them. */
+    /** Whether no member process is running, regardless of who started it. */
     boolean standsStill();
 
-    /** Where clients reach the members, which may be more or fewer than at the start. Does not wait. */
+    /** The client endpoints of the current members, which can change after startup. Does not block. */
     List<Endpoint> endpoints();
 
-    /** Where clients reach the members that run; while none does, where they will, as long as these ports are free. */
+    /**
+     * The client endpoints of the running members. If none is running, the endpoints they will use if those ports are
+     * free.
+     */
     List<Endpoint> addresses();
 
-    /** Why a member's process ended by itself or could not be started, and its log. Does not wait. */
+    /** Why a member's process crashed or failed to start, with the path of its log. Does not block. */
     Optional<String> failure(String member);
 
-    /** What keeps members, or the whole cluster, from serving: a line for each. Does not wait. */
+    /** Why members or the whole cluster are unavailable, one line per problem. Does not block. */
     Optional<String> trouble();
 
-    /** What a member's process does; absent if there is no such member here. Does not wait. */
+    /** The status of a member's process; empty if there is no such local member. Does not block. */
     Optional<ProcessState> status(String member);
 
-    /** The injected faults of the members that run, whoever injected them. */
+    /** The injected faults of the running members, regardless of who injected them. */
     List<InjectedFault> faults();
 }

@@ -8,14 +8,10 @@ import io.e3fx.launcher.cluster.Quorum;
 import io.e3fx.launcher.cluster.Refusal;
 import java.util.Optional;
 
-/**
- * What goes wrong with a local cluster, in the words of the window. Immutable.
- *
- * @param texts of the window
- */
+/** Describes local cluster failures in the user's language. Immutable. */
 public record ClusterTexts(Texts texts) {
 
-    /** Why it cannot do what was asked; rare reasons have the words of the command line. */
+    /** Describes a failed operation. Rare failures fall back to the command line's message. */
     public String sentence(ClusterException failure) {
         return failure.refusal().map(this::sentence).orElseGet(() -> String.valueOf(failure.getMessage()));
     }
@@ -24,7 +20,7 @@ public record ClusterTexts(Texts texts) {
         return texts.get("refusal." + refusal.reason(), refusal.values().toArray());
     }
 
-    /** Why a member's process ended by itself or could not be started; absent when it was killed. */
+    /** Describes why a member's process crashed or failed to start; empty if it was killed. */
     Optional<String> sentence(MemberLayout member, ProcessState.Failed failed) {
         if (failed.obstacle().isPresent()) {
             return Optional.of(texts.get(
@@ -35,7 +31,7 @@ public record ClusterTexts(Texts texts) {
         return failed.lastWords().map(words -> texts.get("local.ended", member.name(), words, member.logFile()));
     }
 
-    /** Says that too few members run. */
+    /** Describes the loss of quorum. */
     String sentence(Quorum quorum) {
         return texts.get("local.noQuorum", quorum.running(), quorum.members());
     }

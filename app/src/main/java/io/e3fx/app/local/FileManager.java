@@ -5,12 +5,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 
-/** The program by which this system shows folders. Stateless. */
+/** Opens folders in the system's file manager. Stateless. */
 final class FileManager {
 
     private FileManager() {}
 
-    /** Shows the folder in a window of its own; does not wait for that. */
+    /** Launches the file manager without waiting for it. */
     static void open(Path folder) throws IOException {
         new ProcessBuilder(command(System.getProperty("os.name"), folder))
                 .redirectOutput(ProcessBuilder.Redirect.DISCARD)

@@ -4,15 +4,14 @@ import io.e3fx.app.fx.Texts;
 import javafx.beans.value.ObservableValue;
 import javafx.scene.control.CheckMenuItem;
 
-/** Whether a local cluster goes on when the application ends; possible while it runs. */
+/** The menu item that keeps a local cluster running after the app exits. Enabled only while the cluster runs. */
 public final class KeepRunningItem extends CheckMenuItem {
 
-    /** For the cluster that is chosen. */
     public KeepRunningItem(ObservableValue<LocalViewModel> chosen, Texts texts) {
         super(texts.get("local.keep"));
         setId("menu-keep-running");
         setOnAction(_ -> {
-            // Ticked when it is so.
+            // Undo the click; the check mark follows the model once the change has succeeded.
             setSelected(chosen.getValue().keptRunningProperty().get());
             chosen.getValue().toggleKeepRunning();
         });

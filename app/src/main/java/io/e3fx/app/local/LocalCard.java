@@ -28,14 +28,14 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 
-/** The card that starts the local cluster, and turns into the list of its steps while it starts. */
+/** The card that starts the local cluster and lists the startup steps as they run. */
 public final class LocalCard extends VBox implements AutoCloseable {
 
     /**
-     * Ways to other clusters.
+     * Actions that switch to another cluster.
      *
-     * @param found asks for a new one, with a name and a size
-     * @param back shows the usual one again
+     * @param found prompts for the name and size of a new cluster
+     * @param back shows the default cluster again
      */
     public record Others(Runnable found, Runnable back) {}
 
@@ -57,9 +57,9 @@ public final class LocalCard extends VBox implements AutoCloseable {
     private final Subscriptions subscriptions = new Subscriptions();
 
     /**
-     * Shows the model.
+     * Creates the card.
      *
-     * @param open shows the cluster at these endpoints
+     * @param open opens the cluster at the given endpoints
      */
     public LocalCard(LocalViewModel model, Consumer<List<Endpoint>> open, Others others, Texts texts) {
         this.model = model;
@@ -87,7 +87,7 @@ public final class LocalCard extends VBox implements AutoCloseable {
         keep = new CheckBox(texts.get("local.keep"));
         keep.setId("keep-running");
         keep.setOnAction(_ -> {
-            // Ticked when it is so.
+            // Undo the click; the check mark follows the model once the change has succeeded.
             keep.setSelected(model.keptRunningProperty().get());
             model.toggleKeepRunning();
         });
@@ -121,7 +121,7 @@ public final class LocalCard extends VBox implements AutoCloseable {
         subscriptions.add(model.originProperty().subscribe(_ -> show()));
         subscriptions.add(model.addressesProperty().subscribe(now -> {
             portsText.setText(texts.get("local.fact.ports", ports(now)));
-            // Those that do not run count, too.
+            // Count stopped members too.
             int all = Math.max(now.size(), model.endpointsProperty().get().size());
             size.setText(texts.get("local.subtitle", all));
         }));
@@ -133,7 +133,7 @@ public final class LocalCard extends VBox implements AutoCloseable {
         }
     }
 
-    /** Another cluster than the usual one is shown only while it starts, and while its failure is to be read. */
+    /** The card shows a non-default cluster only while it is starting or has a failure to report. */
     private void leave(Runnable back) {
         LocalViewModel.Phase phase = model.phaseProperty().get();
         boolean isDone = phase == LocalViewModel.Phase.RUNNING || phase == LocalViewModel.Phase.STOPPED;
@@ -142,7 +142,6 @@ public final class LocalCard extends VBox implements AutoCloseable {
         }
     }
 
-    /** Whether it shows this cluster. */
     public boolean isFor(LocalViewModel cluster) {
         return model.equals(cluster);
     }
@@ -178,7 +177,7 @@ public final class LocalCard extends VBox implements AutoCloseable {
         return row;
     }
 
-    /** A path must not be broken into lines; its middle goes first. */
+    /** Shortens a long path in the middle instead of wrapping it. */
     private static HBox dataFact(String text) {
         HBox row = fact(Icon.SAVE, text);
         Label words = (Label) row.getChildren().getLast();
@@ -220,7 +219,7 @@ public final class LocalCard extends VBox implements AutoCloseable {
         focused.ifPresent(this::keepFocus);
     }
 
-    /** The focus of a button that goes moves to Start or Open, or waits on the card: never on Cancel or Stop. */
+    /** If the focused button becomes unusable, focuses Start, Open or the card itself, but never Cancel or Stop. */
     private void keepFocus(Node focused) {
         if (equals(focused) || !isUsable(focused)) {
             Stream.<Node>of(start, show)

@@ -25,10 +25,10 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** The local cluster of this application, or none. Thread-safe. */
+/** Controls one local cluster, which the app owns from start to close. Thread-safe. */
 public final class LocalClusterControl implements ClusterControl, AutoCloseable {
 
-    /** How long the window waits for the last members when it could be used already. */
+    /** How long to wait for the remaining members when the cluster is already usable. */
     private static final Duration PATIENCE = Duration.ofSeconds(15);
 
     private static final ClientLimits FAULT_LIMITS =
@@ -38,13 +38,12 @@ public final class LocalClusterControl implements ClusterControl, AutoCloseable 
     private final ClusterTexts texts;
     private @Nullable LocalCluster cluster;
 
-    /** A cluster in this folder, which is not started yet. */
     public LocalClusterControl(Path folder, ClusterTexts texts) {
         this.folder = folder;
         this.texts = texts;
     }
 
-    /** Founds a cluster as it is wished, without starting it. */
+    /** Creates a cluster from the spec without starting it. */
     public static void found(Path folder, ClusterSpec wish) throws ClusterException, InterruptedException {
         LocalCluster.open(folder, wish, NodeRuntime.find(), _ -> {}).close();
     }
@@ -71,7 +70,7 @@ public final class LocalClusterControl implements ClusterControl, AutoCloseable 
         }
     }
 
-    /** Starts it and waits until it serves; somebody who closes it meanwhile gives the start up. */
+    /** Starts the cluster and waits until it is ready. A concurrent close cancels the start. */
     private Outcome serving(LocalCluster opened) throws InterruptedException {
         try {
             opened.start();
@@ -98,7 +97,7 @@ public final class LocalClusterControl implements ClusterControl, AutoCloseable 
             }
             return Optional.of(ready(opened(ClusterSpec.ANY, events)));
         } catch (ClusterException _) {
-            // None was ever started, or somebody else has just taken it over.
+            // The cluster was never started, or another process has just adopted it.
             return Optional.empty();
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();

@@ -25,24 +25,26 @@ import java.util.function.Function;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 
-/** The clusters on this machine: those that exist, and each as this window drives it. Confined to the FX thread. */
+/**
+ * Lists the clusters on this machine, and holds a view-model for each one that the app controls. Confined to the FX
+ * thread.
+ */
 public final class LocalClusters implements AutoCloseable {
 
-    /** What a cluster on the disk does. */
+    /** The state of a cluster found on disk. */
     public enum State {
         STOPPED,
-        /** Members of it have a process, whoever started them. */
+        /** At least one member is running, regardless of who started it. */
         RUNNING,
-        /** Its file cannot be read, so that it can only be deleted. */
+        /** The cluster file is unreadable, so the cluster can only be deleted. */
         DAMAGED
     }
 
     /**
-     * A cluster that exists. Immutable.
+     * A cluster found on disk. Immutable.
      *
-     * @param folder holds everything of it
-     * @param endpoints where clients reach its members, running or not; empty when it is damaged
-     * @param memory of each member; empty for the default
+     * @param endpoints the client endpoints of all members, running or not; empty if the cluster file is corrupt
+     * @param memory the memory per member; empty for the default
      */
     public record Known(
             String name, Path folder, State state, List<Endpoint> endpoints, Optional<MemberMemory> memory) {
@@ -63,9 +65,9 @@ public final class LocalClusters implements AutoCloseable {
     private boolean isClosed;
 
     /**
-     * The clusters of this home.
+     * Creates the list for a cluster home.
      *
-     * @param controls drives the cluster of a folder
+     * @param controls creates the control for the cluster in a folder
      */
     public LocalClusters(
             ClusterHome home, Function<Path, ClusterControl> controls, ClusterTexts texts, Background background) {
@@ -75,7 +77,7 @@ public final class LocalClusters implements AutoCloseable {
         this.background = background;
     }
 
-    /** The cluster that one click starts. */
+    /** The default cluster, which the Start button starts. */
     public LocalViewModel usual() {
         return named(ClusterHome.DEFAULT_CLUSTER);
     }
@@ -98,7 +100,7 @@ public final class LocalClusters implements AutoCloseable {
         return model;
     }
 
-    /** Tells of each cluster that this window drives, now and later. */
+    /** Calls the listener with every current and future cluster view-model. */
     public void onEach(Consumer<LocalViewModel> listener) {
         List.copyOf(models.values()).forEach(listener);
         listeners.add(listener);
@@ -109,7 +111,7 @@ public final class LocalClusters implements AutoCloseable {
         return known.getReadOnlyProperty();
     }
 
-    /** Looks again which clusters exist and what they do. Does not wait. */
+    /** Refreshes the clusters and their states in the background. */
     public void look() {
         if (!isLooking && !isClosed) {
             isLooking = true;
@@ -122,7 +124,7 @@ public final class LocalClusters implements AutoCloseable {
         }
     }
 
-    /** Takes over all members that were left running; {@code ready} is told of each cluster of such, and where it is. */
+    /** Adopts all clusters that were left running, and calls {@code ready} with each one and its endpoints. */
     public void adopt(BiConsumer<LocalViewModel, List<Endpoint>> ready) {
         background.run(
                 () -> all(home),
@@ -133,18 +135,18 @@ public final class LocalClusters implements AutoCloseable {
     }
 
     /**
-     * Stops all members of a cluster, whoever has started them, even if they were to stay.
+     * Stops all members of a cluster, even if another process started them or they are set to keep running.
      *
-     * @param done is told what went wrong, if anything did
+     * @param done receives the error, if there is one
      */
     public void stop(Known cluster, Consumer<Optional<String>> done) {
         change(known -> known.give(new Order.Down(), NodeRuntime.find()), cluster, done);
     }
 
     /**
-     * Deletes a cluster that does not run, with its folder.
+     * Deletes a stopped cluster and its folder.
      *
-     * @param done is told what went wrong, if anything did
+     * @param done receives the error, if there is one
      */
     public void delete(Known cluster, Consumer<Optional<String>> done) {
         change(known -> known.wipe(KnownCluster.Extent.EVERYTHING), cluster, done);
@@ -166,14 +168,17 @@ public final class LocalClusters implements AutoCloseable {
         });
     }
 
-    /** The application ends: no cluster is looked at any more. {@link #giveUp} follows. */
+    /** Stops polling the clusters when the app exits. Call {@link #giveUp} afterwards. */
     @Override
     public void close() {
         isClosed = true;
         models.values().forEach(LocalViewModel::close);
     }
 
-    /** Gives all clusters up, and stops members unless they are to stay. Waits for their end; not for the FX thread. */
+    /**
+     * Releases all clusters and stops the members that are not set to keep running. Blocks until they exit, so do not
+     * call it on the FX thread.
+     */
     public void giveUp() {
         try (ExecutorService ending = background.scheduler().executor("cluster-stop")) {
             opened.forEach(control -> ending.execute(control::close));
@@ -184,7 +189,7 @@ public final class LocalClusters implements AutoCloseable {
         try {
             return home.clusters().stream().map(LocalClusters::known).toList();
         } catch (IOException _) {
-            // A start says why the folder cannot be used.
+            // Starting a cluster will report why the folder is unusable.
             return List.of();
         }
     }

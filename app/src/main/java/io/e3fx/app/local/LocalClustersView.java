@@ -15,15 +15,14 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 
-/** The clusters that exist on this machine, a line for each with what can be done to it. Hidden while there is none. */
+/** Lists the clusters on this machine, each with its action buttons. Hidden while there are none. */
 public final class LocalClustersView extends VBox {
 
-    /** What can be done to them. */
     public interface Actions {
-        /** Starts the cluster unless it runs, and shows it. */
+        /** Opens the cluster, starting it first if necessary. */
         void open(LocalClusters.Known cluster);
 
-        /** Stops all members, whoever has started them. */
+        /** Stops all members, regardless of who started them. */
         void stop(LocalClusters.Known cluster);
 
         void changeMemory(LocalClusters.Known cluster);
@@ -35,7 +34,6 @@ public final class LocalClustersView extends VBox {
     private final Actions actions;
     private final Texts texts;
 
-    /** Shows none. */
     public LocalClustersView(Actions actions, Texts texts) {
         this.actions = actions;
         this.texts = texts;
@@ -44,7 +42,6 @@ public final class LocalClustersView extends VBox {
         show(List.of());
     }
 
-    /** Shows these. */
     public void show(List<LocalClusters.Known> clusters) {
         getChildren().setAll(Nodes.label(texts.get("localClusters.title"), "section-title"));
         clusters.forEach(cluster -> getChildren().add(row(cluster)));

@@ -5,15 +5,15 @@ import io.e3fx.app.page.PageHost;
 import java.util.function.BooleanSupplier;
 import javafx.util.Subscription;
 
-/** Says what happens to the local cluster, wherever the user is. */
+/** Notifies the user of local cluster events, whichever page is shown. */
 public final class LocalNotifications {
 
     private LocalNotifications() {}
 
     /**
-     * Begins to say it.
+     * Starts showing notifications.
      *
-     * @param isWelcome whether the first page is shown, which says by itself what went wrong
+     * @param isWelcome whether the welcome page is shown, which reports failures itself
      */
     public static Subscription tell(LocalViewModel local, PageHost host, BooleanSupplier isWelcome, Texts texts) {
         return Subscription.combine(

@@ -27,10 +27,9 @@ import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.beans.value.ObservableValue;
 import javafx.util.Subscription;
 
-/** The local cluster: starts it with one click, tells each step, stops it. Confined to the FX thread. */
+/** Starts and stops a local cluster, and reports its progress. Confined to the FX thread. */
 public final class LocalViewModel implements MemberActions, AutoCloseable {
 
-    /** What the cluster is doing. */
     public enum Phase {
         STOPPED,
         STARTING,
@@ -39,10 +38,10 @@ public final class LocalViewModel implements MemberActions, AutoCloseable {
     }
 
     /**
-     * What went wrong.
+     * A failure to show to the user.
      *
      * @param sentence what failed and what to do
-     * @param running where it runs already, if someone else has started it
+     * @param running the cluster's endpoints, if another process is already running it
      */
     public record Failure(String sentence, List<Endpoint> running) {}
 
@@ -67,7 +66,6 @@ public final class LocalViewModel implements MemberActions, AutoCloseable {
     private boolean isLooking;
     private boolean isClosed;
 
-    /** A local cluster that is not started. */
     public LocalViewModel(ClusterControl control, ClusterTexts texts, Background background) {
         this.control = control;
         this.texts = texts;
@@ -78,67 +76,66 @@ public final class LocalViewModel implements MemberActions, AutoCloseable {
         lookForAddresses();
     }
 
-    /** What the cluster is doing. */
     public ReadOnlyObjectProperty<Phase> phaseProperty() {
         return phase.getReadOnlyProperty();
     }
 
-    /** The steps of the start that is under way, or of the last one. */
+    /** The steps of the current or most recent startup. */
     public ReadOnlyObjectProperty<StartProgress> progressProperty() {
         return progress.getReadOnlyProperty();
     }
 
-    /** Why the last start failed, or what keeps members of the running cluster from serving. */
+    /** Why the last start failed, or why members of the running cluster are unavailable. */
     public ReadOnlyObjectProperty<Optional<Failure>> failureProperty() {
         return failure.getReadOnlyProperty();
     }
 
-    /** Where clients reach the members, while it runs. */
+    /** The members' client endpoints; empty while the cluster is stopped. */
     public ReadOnlyObjectProperty<List<Endpoint>> endpointsProperty() {
         return endpoints.getReadOnlyProperty();
     }
 
-    /** Where clients reach the members that run, or will reach them; empty until that was looked up. */
+    /**
+     * The client endpoints of the running members, or the planned ones if none is running. Empty until they have been
+     * looked up.
+     */
     public ReadOnlyObjectProperty<List<Endpoint>> addressesProperty() {
         return addresses.getReadOnlyProperty();
     }
 
-    /** Where the members come from, while it runs. */
+    /** Who started the members. Meaningful only while the cluster is running. */
     public ReadOnlyObjectProperty<ClusterControl.Origin> originProperty() {
         return origin.getReadOnlyProperty();
     }
 
-    /** Whether the members go on when the application ends. */
+    /** Whether the members keep running when the app exits. */
     public ReadOnlyBooleanProperty keptRunningProperty() {
         return keptRunning.getReadOnlyProperty();
     }
 
-    /** The name that people use for it. */
     public String name() {
         return String.valueOf(folder().getFileName());
     }
 
-    /** Whether it is the one that a click starts. */
+    /** Whether this is the default cluster, which the Start button starts. */
     public boolean isUsual() {
         return name().equals(ClusterHome.DEFAULT_CLUSTER);
     }
 
-    /** Where everything of it is kept. */
     public Path folder() {
         return control.folder();
     }
 
-    /** Its experiments. */
     public ExperimentsViewModel experiments() {
         return experiments;
     }
 
-    /** Starts the cluster, with three members if it is new; {@code ready} is told when all members serve. */
+    /** Starts the cluster, with three members if it is new, and calls {@code ready} when the members are ready. */
     public void start(Consumer<List<Endpoint>> ready) {
         start(ClusterSpec.ANY, ready);
     }
 
-    /** The same, with this spec if it is new. */
+    /** Starts the cluster, creating it from {@code spec} if it is new. */
     public void start(ClusterSpec spec, Consumer<List<Endpoint>> ready) {
         if (phase.get() != Phase.STOPPED) {
             return;
@@ -150,7 +147,7 @@ public final class LocalViewModel implements MemberActions, AutoCloseable {
         background.run(() -> control.start(spec, this::prepared, events::add), outcome -> started(outcome, ready));
     }
 
-    /** Takes over members that were left running, if there are any; {@code ready} is told where they are. */
+    /** Adopts members that were left running, if any, and calls {@code ready} with their endpoints. */
     public void adopt(Consumer<List<Endpoint>> ready) {
         background.run(() -> control.adopt(events::add), found -> {
             if (found.isPresent() && phase.get() == Phase.STOPPED) {
@@ -159,7 +156,7 @@ public final class LocalViewModel implements MemberActions, AutoCloseable {
         });
     }
 
-    /** Lets the members go on when the application ends, or no longer; only while it runs. */
+    /** Toggles whether the members keep running when the app exits. Does nothing unless the cluster is running. */
     public void toggleKeepRunning() {
         if (phase.get() != Phase.RUNNING) {
             return;
@@ -176,7 +173,10 @@ public final class LocalViewModel implements MemberActions, AutoCloseable {
                 });
     }
 
-    /** Gives the start up, which leaves members that ran before, or forgets why it failed, or stops the running cluster. */
+    /**
+     * Stops the running cluster. During startup, cancels the start and leaves previously running members alone. If the
+     * cluster is stopped, clears the last failure.
+     */
     @Override
     public void stop() {
         if (phase.get() == Phase.STOPPED) {
@@ -204,8 +204,8 @@ public final class LocalViewModel implements MemberActions, AutoCloseable {
     }
 
     /**
-     * Whether no member runs, whoever started them, as of the last look; each call has another look taken, so it is to be
-     * asked again. Does not wait.
+     * Whether the last check found no running member, regardless of owner. Does not block: each call starts a new
+     * check, so poll it.
      */
     @Override
     public boolean standsStill() {
@@ -219,7 +219,7 @@ public final class LocalViewModel implements MemberActions, AutoCloseable {
         return standsStill;
     }
 
-    /** The application ends: whoever ends it gives the cluster up. */
+    /** Called when the app exits. The caller is responsible for releasing the cluster. */
     @Override
     public void close() {
         isClosed = true;
@@ -280,7 +280,7 @@ public final class LocalViewModel implements MemberActions, AutoCloseable {
         background.run(() -> control.orders().flatMap(receiver -> change.attempt(receiver, texts)), done);
     }
 
-    /** The log of a member; absent when there is no such member. Waits; not for the FX thread. */
+    /** The log of a member; empty if there is no such member. Blocks, so do not call it on the FX thread. */
     Optional<LogTail> log(String member) {
         return control.log(member);
     }
@@ -333,7 +333,7 @@ public final class LocalViewModel implements MemberActions, AutoCloseable {
         return event instanceof ClusterEvent.Added || event instanceof ClusterEvent.Removed;
     }
 
-    /** Lets go of the cluster once another process has ordered it down: that process waits for this. */
+    /** Releases the cluster when another process shuts it down, because that process waits for the release. */
     private void giveUpWhenDown() {
         background.run(
                 () -> {

@@ -3,9 +3,9 @@ package io.e3fx.app.local;
 import java.util.List;
 
 /**
- * The end of a log, as much as is kept of it. Immutable.
+ * The retained tail of a log. Immutable.
  *
- * @param text whole lines, each with its end
+ * @param text whole lines, each ending in a newline
  */
 record LogEnd(String text) {
 
@@ -14,7 +14,7 @@ record LogEnd(String text) {
 
     static final LogEnd EMPTY = new LogEnd("");
 
-    /** With these lines behind it, and without the first ones when there are too many. */
+    /** Appends the lines, and drops the oldest ones if the limit is exceeded. */
     LogEnd with(List<String> lines) {
         if (lines.isEmpty()) {
             return this;

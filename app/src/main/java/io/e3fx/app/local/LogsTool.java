@@ -20,7 +20,6 @@ public final class LogsTool implements Tool {
     /** Opens the pane. */
     public static final AppCommand OPEN = new AppCommand(ID, Icon.TERMINAL, AppCommand.Place.CLUSTER);
 
-    /** What the menu has of it. */
     public static final List<AppCommand> COMMANDS = List.of(OPEN);
 
     private final Page page;
@@ -29,9 +28,9 @@ public final class LogsTool implements Tool {
     private final Subscriptions subscriptions = new Subscriptions();
 
     /**
-     * For the cluster of this page.
+     * Creates the tool.
      *
-     * @param logs absent when its members are somewhere else
+     * @param logs empty unless the cluster is local
      */
     public LogsTool(Page page, MembersViewModel members, Optional<LogsViewModel> logs) {
         this.page = page;
@@ -39,7 +38,7 @@ public final class LogsTool implements Tool {
         this.model = logs;
     }
 
-    /** Where the members are somewhere else, the menu says so. */
+    /** Adds the Logs section. For a remote cluster, the menu command shows a warning instead. */
     @Override
     public void addTo(CommandTable commands, ToolPanes panes) {
         model.ifPresentOrElse(

@@ -30,7 +30,7 @@ final class LogsView extends BorderPane implements AutoCloseable {
 
     private static final KeyCombination FIND = new KeyCodeCombination(KeyCode.F, KeyCombination.SHORTCUT_DOWN);
 
-    /** What the pane asks of the window around it. */
+    /** The actions that the view delegates to the window. */
     interface Actions {
         /** Puts the lines on the clipboard. */
         void copy(String lines);
@@ -122,7 +122,7 @@ final class LogsView extends BorderPane implements AutoCloseable {
         names.getChildren().forEach(node -> ((ToggleButton) node).setSelected(selected.equals(node.getUserData())));
     }
 
-    /** The last lines first. */
+    /** Shows the text, scrolled to the end. */
     private void show(String text) {
         isShowing = true;
         buffer.show(text);
@@ -130,7 +130,7 @@ final class LogsView extends BorderPane implements AutoCloseable {
         isShowing = false;
     }
 
-    /** What is chosen, found or looked at stays where it is. */
+    /** Stops following the log when the user moves the caret or selects text, so that it stays in place. */
     private void moved() {
         if (!isShowing) {
             model.followsProperty().set(false);

@@ -15,10 +15,10 @@ import javafx.beans.property.ReadOnlyStringProperty;
 import javafx.beans.property.ReadOnlyStringWrapper;
 import javafx.beans.property.SimpleBooleanProperty;
 
-/** The end of the members' merged logs, or of one member's, which grows while it is visible. Confined to the FX thread. */
+/** Tails the merged logs of all members, or one member's log, while the view is visible. Confined to the FX thread. */
 public final class LogsViewModel implements AutoCloseable {
 
-    /** Soon enough for eyes. */
+    /** Frequent enough to look live. */
     private static final Duration PAUSE = Duration.ofMillis(400);
 
     private static final int MOST_LINES = 5_000;
@@ -32,7 +32,6 @@ public final class LogsViewModel implements AutoCloseable {
     private LogEnd end = LogEnd.EMPTY;
     private boolean isSeen;
 
-    /** For the members of this cluster. */
     public LogsViewModel(LocalViewModel local, Background background) {
         this.local = local;
         this.reading = new Latest(background);
@@ -44,17 +43,16 @@ public final class LogsViewModel implements AutoCloseable {
         return member.getReadOnlyProperty();
     }
 
-    /** The lines. */
     ReadOnlyStringProperty textProperty() {
         return text.getReadOnlyProperty();
     }
 
-    /** Whether new lines come; without that the text stays as it is. */
+    /** Whether new lines are appended. While false, the text is frozen. */
     BooleanProperty followsProperty() {
         return follows;
     }
 
-    /** Where the logs are. */
+    /** The folder that contains the logs. */
     Path folder() {
         return local.folder();
     }
@@ -64,7 +62,7 @@ public final class LogsViewModel implements AutoCloseable {
         select(Optional.of(name));
     }
 
-    /** Sets the cluster's members. A selected member that has left gives way to all. */
+    /** Sets the cluster's members. If the selected member has left, shows all logs instead. */
     void setMembers(List<String> names) {
         members = names;
         if (member.get().filter(names::contains).isEmpty()) {
@@ -82,7 +80,7 @@ public final class LogsViewModel implements AutoCloseable {
         }
     }
 
-    /** Reads only while it is looked at. */
+    /** Sets whether the view is visible. Logs are read only while it is. */
     void setSeen(boolean isSeen) {
         this.isSeen = isSeen;
         read();
@@ -93,7 +91,7 @@ public final class LogsViewModel implements AutoCloseable {
         reading.cancel();
     }
 
-    /** Begins anew: what was being read may have been cut off. */
+    /** Starts over, because a cancelled read may have lost lines. */
     private void read() {
         reading.cancel();
         if (isSeen && follows.get()) {
@@ -129,7 +127,7 @@ public final class LogsViewModel implements AutoCloseable {
         List<String> read() throws IOException;
     }
 
-    /** What cannot be read is said in the place of the lines. */
+    /** Returns the lines, or the error message as a single line if reading fails. */
     private static List<String> lines(Reading reading) {
         try {
             return reading.read();

@@ -4,21 +4,20 @@ import io.e3fx.launcher.cluster.ClusterHome;
 import java.util.Collection;
 import java.util.List;
 
-/** What a new cluster on this machine may be called, and how many members it may have. Stateless. */
+/** The rules for the name and size of a new local cluster. Stateless. */
 public final class NewCluster {
 
-    /** What a cluster has when nobody says otherwise. */
     public static final int USUAL_SIZE = 3;
 
-    /** An even number of members fails no later than the odd one below it. */
+    /** Odd sizes only: an even size tolerates no more failures than the odd size below it. */
     static final List<Integer> SIZES = List.of(1, USUAL_SIZE, 5, 7);
 
     /** Whether a name can be used. */
     enum Verdict {
         GOOD,
-        /** It has other characters than those of {@link ClusterHome#isName}. */
+        /** The name has characters that {@link ClusterHome#isName} does not allow. */
         NO_NAME,
-        /** There is a cluster of this name, perhaps in other capitals, which not all file systems tell apart. */
+        /** A cluster with this name exists. Case is ignored, because some file systems ignore it. */
         TAKEN
     }
 
@@ -31,7 +30,7 @@ public final class NewCluster {
         return taken.stream().anyMatch(name::equalsIgnoreCase) ? Verdict.TAKEN : Verdict.GOOD;
     }
 
-    /** A name that is free: that of the usual cluster, or else cluster2, cluster3, and so on. */
+    /** Returns an unused name: the default cluster's, or else cluster2, cluster3, and so on. */
     static String freeName(Collection<String> taken) {
         String name = ClusterHome.DEFAULT_CLUSTER;
         for (int number = 2; check(name, taken) == Verdict.TAKEN; number++) {
@@ -40,7 +39,7 @@ public final class NewCluster {
         return name;
     }
 
-    /** How many members may fail while the others go on: fewer than half. */
+    /** The number of members that can fail without losing quorum. */
     static int mayFail(int members) {
         return (members - 1) / 2;
     }

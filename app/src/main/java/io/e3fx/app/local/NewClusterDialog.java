@@ -47,11 +47,11 @@ public final class NewClusterDialog extends RequestDialog {
     private int members;
 
     /**
-     * Asks.
+     * Creates the dialog.
      *
-     * @param taken the names of the clusters that exist
-     * @param snapshot the proposed data; absent for an empty cluster
-     * @param start is given the name and the spec
+     * @param taken the names of existing clusters
+     * @param snapshot the suggested snapshot to start from, if any
+     * @param start receives the name and the spec
      */
     public NewClusterDialog(
             Window owner,
@@ -97,7 +97,7 @@ public final class NewClusterDialog extends RequestDialog {
         snapshot.ifPresent(path -> check(path, () -> {}));
     }
 
-    /** Warns if the database lacks writes of its WAL, and otherwise runs {@code ifComplete}. */
+    /** Warns if the WAL has writes that are missing from the database; otherwise runs {@code ifComplete}. */
     private void check(Path path, Runnable ifComplete) {
         checking.unsubscribe();
         checking = background.runInterruptibly(() -> LaterWrites.of(path), writes -> {
@@ -168,7 +168,7 @@ public final class NewClusterDialog extends RequestDialog {
             button.setToggleGroup(group);
             button.setSelected(size == members);
             button.setOnAction(_ -> {
-                // One is always chosen.
+                // Clicking the selected size must not deselect it.
                 button.setSelected(true);
                 choose(size);
             });

@@ -5,10 +5,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
-/** How far the start of the local cluster has come, step by step. Immutable. */
+/** The progress of a local cluster's startup, as a list of steps. Immutable. */
 public record StartProgress(List<Step> steps) {
 
-    /** How far one step is. */
     public enum State {
         WAITING,
         UNDER_WAY,
@@ -18,20 +17,20 @@ public record StartProgress(List<Step> steps) {
 
     /** What a step is about. */
     public sealed interface Subject {
-        /** Folder and ports are settled. */
+        /** Assigning the folder and ports. */
         record Preparation() implements Subject {}
 
-        /** A member's process runs and serves. */
+        /** Starting a member and waiting until it is ready. */
         record Member(String name) implements Subject {}
 
-        /** The members agree on a leader. */
+        /** Electing a leader. */
         record Leader() implements Subject {}
     }
 
     /**
-     * One line of the list.
+     * One row of the list.
      *
-     * @param details what there is to add, such as the port or the leader's name; may be empty
+     * @param details extra information, such as the port or the leader's name; may be empty
      */
     public record Step(Subject subject, State state, String details) {}
 
@@ -39,12 +38,11 @@ public record StartProgress(List<Step> steps) {
         steps = List.copyOf(steps);
     }
 
-    /** Nothing is done yet. */
     public static StartProgress beginning() {
         return new StartProgress(List.of(new Step(new Subject.Preparation(), State.UNDER_WAY, "")));
     }
 
-    /** Folder and ports are settled, for members of these names. */
+    /** Completes the preparation step, and adds steps for the members and the election. */
     public StartProgress prepared(List<String> members, String ports) {
         List<Step> next = new ArrayList<>();
         next.add(new Step(new Subject.Preparation(), State.DONE, ports));
@@ -53,7 +51,7 @@ public record StartProgress(List<Step> steps) {
         return new StartProgress(next);
     }
 
-    /** What the event makes of it. */
+    /** Returns the progress after the event. */
     public StartProgress after(ClusterEvent event) {
         return switch (event) {
             case ClusterEvent.PortsChosen _,
@@ -96,7 +94,7 @@ public record StartProgress(List<Step> steps) {
         return change(subject, step -> new Step(step.subject(), state, details));
     }
 
-    /** What was under way has failed. */
+    /** Marks all running steps as failed. */
     public StartProgress failed() {
         return new StartProgress(steps.stream()
                 .map(step ->

@@ -18,9 +18,9 @@ public record InjectedFault(
 
     /** What happens to messages. */
     public enum Kind {
-        /** They are dropped or rejected. */
+        /** Messages are dropped or rejected. */
         PARTITION,
-        /** They arrive late. */
+        /** Messages arrive late. */
         DELAY
     }
 

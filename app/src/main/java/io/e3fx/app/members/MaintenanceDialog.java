@@ -25,7 +25,7 @@ import javafx.scene.layout.VBox;
 import javafx.stage.FileChooser;
 import javafx.stage.Window;
 
-/** Says what work on the members' data does before it is done, and asks what it needs to know. */
+/** Explains a maintenance operation before it runs, and collects its input. */
 final class MaintenanceDialog extends RequestDialog {
 
     private final Window owner;
@@ -38,9 +38,9 @@ final class MaintenanceDialog extends RequestDialog {
     private final ChoiceBox<String> next = new ChoiceBox<>();
 
     /**
-     * Asks.
+     * Creates the dialog.
      *
-     * @param start is given the work when it shall be done
+     * @param start receives the operation once the user has confirmed it
      */
     MaintenanceDialog(
             Window owner, Action kind, MaintenanceViewModel model, PageContext context, Consumer<Runnable> start) {
@@ -126,7 +126,7 @@ final class MaintenanceDialog extends RequestDialog {
                 return;
             }
         } catch (NumberFormatException _) {
-            // Said below.
+            // Reported below.
         }
         refuse(context.texts().get("maintenance.COMPACT.wrong", Long.toString(newest)));
     }
@@ -139,7 +139,7 @@ final class MaintenanceDialog extends RequestDialog {
                 return;
             }
         } catch (InvalidPathException _) {
-            // Said below.
+            // Reported below.
         }
         refuse(text(".wrong"));
     }

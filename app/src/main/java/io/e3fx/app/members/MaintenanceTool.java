@@ -25,20 +25,18 @@ public final class MaintenanceTool implements Tool {
     /** Compacts, defragments and disarms NOSPACE, after a confirmation. */
     public static final AppCommand RECLAIM = new AppCommand("reclaimSpace", Icon.REFRESH, AppCommand.Place.CLUSTER);
 
-    /** What the menu has of it. */
     public static final List<AppCommand> COMMANDS = List.of(OPEN, RECLAIM);
 
     private final Page page;
     private final MembersViewModel members;
     private final Subscriptions subscriptions = new Subscriptions();
 
-    /** For the members of this page's cluster. */
     public MaintenanceTool(Page page, MembersViewModel members) {
         this.page = page;
         this.members = members;
     }
 
-    /** Where the API has none of this, the menu says so. */
+    /** Adds the Maintenance section. If the API does not support it, the menu commands show a warning instead. */
     @Override
     public void addTo(CommandTable commands, ToolPanes panes) {
         page.cluster()

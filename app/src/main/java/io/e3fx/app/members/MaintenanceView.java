@@ -31,7 +31,7 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 
-/** The data of each member, what is wrong with it, and what can be done. */
+/** Shows each member's database size and quota, with buttons for the maintenance operations. */
 public final class MaintenanceView extends BorderPane implements AutoCloseable {
 
     private static final String NOTHING = "\u2013";
@@ -48,10 +48,9 @@ public final class MaintenanceView extends BorderPane implements AutoCloseable {
     private final Subscriptions subscriptions = new Subscriptions();
 
     /**
-     * Shows the model, which asks the members while this is in a window.
+     * Creates the view. The model polls the members while the view is in a scene.
      *
-     * @param isReadOnly whether nothing can be changed
-     * @param ask asks a person whether this shall be done, and how
+     * @param ask opens the dialog for an operation
      */
     public MaintenanceView(
             MaintenanceViewModel model, ObservableValue<Boolean> isReadOnly, Consumer<Action> ask, Texts texts) {

@@ -27,10 +27,9 @@ import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.beans.property.ReadOnlyStringProperty;
 import javafx.beans.property.ReadOnlyStringWrapper;
 
-/** What the members tell of their data, and work on it, one piece at a time. Confined to the FX thread. */
+/** Polls the members' database status and runs one maintenance operation at a time. Confined to the FX thread. */
 public final class MaintenanceViewModel implements AutoCloseable {
 
-    /** What can be done. */
     public enum Action {
         RECLAIM,
         COMPACT,
@@ -39,23 +38,23 @@ public final class MaintenanceViewModel implements AutoCloseable {
         MOVE_LEADER,
         DISARM;
 
-        /** Whether it changes nothing in the cluster. */
+        /** Whether the operation leaves the cluster unchanged. */
         public boolean isRead() {
             return this == SNAPSHOT;
         }
 
-        /** Whether it has steps after which it can be ended. */
+        /** Whether the operation runs in steps and can be cancelled between them. */
         boolean hasSteps() {
             return this == SNAPSHOT || this == DEFRAGMENT || this == RECLAIM;
         }
     }
 
     /**
-     * Work that is under way. Immutable.
+     * The progress of the running operation. Immutable.
      *
-     * @param member that is at work; empty when that is not known
-     * @param share what is done, from 0 to 1
-     * @param isEnding whether it was told to end
+     * @param member the member being processed; empty if unknown
+     * @param share the completed fraction, from 0 to 1
+     * @param isEnding whether cancellation was requested
      */
     public record Progress(Action action, String member, double share, boolean isEnding) {}
 
@@ -75,9 +74,9 @@ public final class MaintenanceViewModel implements AutoCloseable {
     private volatile boolean isEnded;
 
     /**
-     * Asks nobody yet.
+     * Creates the model without starting to poll.
      *
-     * @param cluster the members as they were seen last
+     * @param cluster supplies the latest state of the members
      */
     public MaintenanceViewModel(
             ClusterMaintenance maintenance,
@@ -92,22 +91,22 @@ public final class MaintenanceViewModel implements AutoCloseable {
         this.sentences = sentences;
     }
 
-    /** What the members have told last. */
+    /** The status that the members last reported. */
     public ReadOnlyObjectProperty<Overview> overviewProperty() {
         return overview.getReadOnlyProperty();
     }
 
-    /** The work that is under way. */
+    /** The progress of the running operation, if any. */
     public ReadOnlyObjectProperty<Optional<Progress>> progressProperty() {
         return progress.getReadOnlyProperty();
     }
 
-    /** How the last work has ended, in a sentence; empty before and meanwhile. */
+    /** Describes the result of the last operation; empty before the first one and while one is running. */
     public ReadOnlyStringProperty outcomeProperty() {
         return outcome.getReadOnlyProperty();
     }
 
-    /** Asks the members again and again, or no more. */
+    /** Starts or stops polling the members. */
     public void watch(boolean isWanted) {
         isWatched = isWanted;
         if (isWanted && !isAsking) {
@@ -137,7 +136,7 @@ public final class MaintenanceViewModel implements AutoCloseable {
         watch(isWatched);
     }
 
-    /** Whether there is something to do it with, and nothing else is under way. */
+    /** Whether the operation's preconditions hold and no other operation is running. */
     public boolean isPossible(Action action) {
         if (progress.get().isPresent()) {
             return false;
@@ -153,7 +152,7 @@ public final class MaintenanceViewModel implements AutoCloseable {
         };
     }
 
-    /** The members that could lead instead. */
+    /** The members that leadership can be transferred to. */
     public List<MemberView> heirs() {
         return members().leaderCandidates();
     }
@@ -209,12 +208,12 @@ public final class MaintenanceViewModel implements AutoCloseable {
                 });
     }
 
-    /** The newest change: the history can be compacted up to there. */
+    /** The latest revision, which is the upper limit for compaction. */
     public long newestIndex() {
         return cluster.get().etcdIndex().orElse(0);
     }
 
-    /** Forgets what keys were before this index. */
+    /** Discards the key history before this revision. */
     public void compact(long index) {
         start(
                 Action.COMPACT,
@@ -253,7 +252,7 @@ public final class MaintenanceViewModel implements AutoCloseable {
         start(Action.SNAPSHOT, monitor -> maintenance.snapshot(members, file, monitor), () -> "");
     }
 
-    /** Lets this member lead. */
+    /** Transfers leadership to this member. */
     public void moveLeader(MemberView next) {
         ClusterView members = cluster.get();
         start(
@@ -262,13 +261,13 @@ public final class MaintenanceViewModel implements AutoCloseable {
                 () -> texts.get("maintenance.MOVE_LEADER.done", next.name()));
     }
 
-    /** Ends the alarms. */
+    /** Disarms all active alarms. */
     public void disarm() {
         var alarms = overview.get().alarms();
         start(Action.DISARM, _ -> maintenance.disarm(alarms), () -> texts.get("maintenance.DISARM.done"));
     }
 
-    /** Ends the work after the step that is under way. */
+    /** Cancels the operation after its current step. */
     public void end() {
         isEnded = true;
         progress.set(progress.get().map(now -> new Progress(now.action(), now.member(), now.share(), true)));
@@ -281,9 +280,9 @@ public final class MaintenanceViewModel implements AutoCloseable {
     }
 
     /**
-     * Begins work.
+     * Starts an operation.
      *
-     * @param done says what was done, also of work that ended early
+     * @param done describes what was completed, even if the operation stopped early
      */
     private void start(Action action, Function<ClusterMaintenance.Monitor, Result> work, Supplier<String> done) {
         isEnded = false;
@@ -349,7 +348,7 @@ public final class MaintenanceViewModel implements AutoCloseable {
         };
     }
 
-    /** The members that were defragmented stay so. */
+    /** Describes the members that were defragmented before the operation stopped. */
     private static String partly(Action action, Supplier<String> done) {
         return action == Action.DEFRAGMENT || action == Action.RECLAIM ? "   " + done.get() : "";
     }
@@ -362,7 +361,7 @@ public final class MaintenanceViewModel implements AutoCloseable {
                 Sizes.text(member.bytesAfter()));
     }
 
-    /** Carries the steps to the FX thread. */
+    /** Forwards progress to the FX thread. */
     private final class Steps implements ClusterMaintenance.Monitor {
         private final Action action;
         private final FxBatch<Progress> told;

@@ -5,13 +5,13 @@ import io.e3fx.launcher.cluster.ProcessState;
 import java.util.List;
 import java.util.Optional;
 
-/** What can be done to the members of a cluster that runs on this machine. Confined to the FX thread; never waits. */
+/** Operations on the members of a local cluster. Confined to the FX thread; never blocks. */
 public interface MemberActions {
 
-    /** What the process of that member does; absent if it is not on this machine. */
+    /** The state of the member's process; empty unless the member is local. */
     Optional<ProcessState> process(String member);
 
-    /** Why that member's process ended by itself or could not be started, and its log; absent when it did not. */
+    /** Why the member's process crashed or failed to start, with the path of its log; empty if it has not failed. */
     Optional<String> failure(String member);
 
     /** The injected faults that were last seen on the local members. Poll it: a call may start a refresh. */
@@ -22,16 +22,15 @@ public interface MemberActions {
     /** Executes a command in the background, and shows the error if it fails. */
     void carryOut(Order order);
 
-    /** Whether an order is still being carried out; to be asked again while it matters. */
+    /** Whether a command is still running. Not observable, so poll it. */
     boolean isBusy();
 
-    /** Stops all members. */
     void stop();
 
-    /** Whether all members are on this machine and none runs, as far as is known; to be asked again while it matters. */
+    /** Whether the cluster is local and no member is known to be running. Not observable, so poll it. */
     boolean standsStill();
 
-    /** A cluster that is somewhere else. */
+    /** Returns no-op actions, for a remote cluster. */
     static MemberActions none() {
         return new MemberActions() {
             @Override

@@ -22,7 +22,7 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 
-/** One member: its role by glyph, word and colour, its address and indexes, and for a local one its buttons. */
+/** A member's card: its role as icon, text and colour, its address and indexes, and buttons if it is local. */
 final class MemberCardView extends VBox {
 
     private static final String NOTHING = "\u2013";

@@ -30,10 +30,10 @@ public final class MemberCards extends VBox implements AutoCloseable {
     private final Subscriptions subscriptions = new Subscriptions();
 
     /**
-     * Shows the model while it is in a scene.
+     * Creates the view, which updates only while it is in a scene.
      *
-     * @param showLog shows the log of the member of this name
-     * @param maintenance leads to the maintenance of the members
+     * @param showLog shows the log of the named member
+     * @param maintenance the button that opens the Maintenance section
      */
     public MemberCards(
             MembersViewModel model,

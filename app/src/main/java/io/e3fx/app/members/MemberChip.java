@@ -9,7 +9,7 @@ import javafx.scene.control.Label;
 import javafx.scene.control.Tooltip;
 import javafx.scene.layout.HBox;
 
-/** One member in the strip: its name, and its role by glyph, word and colour. */
+/** One member in the strip: its name, and its role as icon, text and colour. */
 final class MemberChip extends Button {
 
     private final String member;

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** What can be done to one member on this machine, as with the command line. */
+/** The commands for a local member, matching those of the command line. */
 enum MemberCommand {
     START,
     LEAD,
@@ -23,11 +23,7 @@ enum MemberCommand {
 
     private static final List<MemberCommand> ALWAYS = List.of(LOG, WIPE, REMOVE);
 
-    /**
-     * What makes sense now, in the order of the menu; nothing for a member that is somewhere else.
-     *
-     * @param process what its process does
-     */
+    /** Returns the commands that apply in the given state, in menu order; none for a remote member. */
     static List<MemberCommand> possible(Optional<ProcessState> process, MemberView.Standing standing) {
         if (process.isEmpty()) {
             return List.of();

@@ -9,19 +9,19 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * The link between two members, as far as their status and the injected faults reveal it.
+ * The link between two members, inferred from their status and the injected faults.
  *
- * @param from the index of one member in {@link ClusterView#members}
- * @param to that of the other, which is higher
- * @param fault the injected fault that affects it most
- * @param lag the follower's, on a link that replicates
+ * @param from the lower of the two indexes into {@link ClusterView#members}
+ * @param to the higher index
+ * @param fault the most severe injected fault on the link
+ * @param lag the follower's lag, if the link is replicating
  */
 record MemberLink(int from, int to, State state, Optional<InjectedFault> fault, OptionalLong lag) {
 
     enum State {
-        /** The leader sends its log over it. */
+        /** The leader replicates its log over this link. */
         REPLICATING,
-        /** It is needed only in elections, or nothing is known. */
+        /** The link is used only in elections, or its state is unknown. */
         IDLE,
         DELAYED,
         PARTITIONED

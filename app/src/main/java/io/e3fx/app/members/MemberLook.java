@@ -11,7 +11,7 @@ import java.time.Instant;
 import java.util.List;
 import javafx.scene.Node;
 
-/** How a member's role or state is shown: by glyph, word and colour. */
+/** The icon, text and colour for a member's role or state. */
 record MemberLook(Icon icon, String word, String styleClass) {
 
     private static final List<String> STYLE_CLASSES = List.of("leader", "follower", "down", "starting", "leaderless");

@@ -15,7 +15,7 @@ import javafx.scene.control.SeparatorMenuItem;
 import javafx.scene.control.Tooltip;
 import javafx.scene.layout.VBox;
 
-/** All that can be done to a member, each with a sentence of what happens or why one would want it. */
+/** The menu of a member's commands, each with a one-line explanation. */
 final class MemberMenu extends MenuButton {
 
     private final String member;
@@ -24,9 +24,9 @@ final class MemberMenu extends MenuButton {
     private List<MemberCommand> possible = List.of();
 
     /**
-     * An empty menu.
+     * Creates an empty menu.
      *
-     * @param run does what was chosen
+     * @param run runs the selected command
      */
     MemberMenu(String member, Consumer<MemberCommand> run, Texts texts) {
         super("", new IconView(Icon.MORE));
@@ -42,7 +42,7 @@ final class MemberMenu extends MenuButton {
         setOnShowing(_ -> list());
     }
 
-    /** Offers these from its next opening on: an open menu does not change under the mouse. */
+    /** Sets the commands for the next time the menu opens, so that an open menu does not change under the pointer. */
     void show(List<MemberCommand> possible) {
         this.possible = possible;
     }

@@ -9,10 +9,12 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import javafx.stage.Window;
 
-/** Has done to the members what was chosen, and asks before data goes or the cluster changes. Confined to the FX thread. */
+/**
+ * Runs member commands, asking for confirmation before deleting data or changing membership. Confined to the FX thread.
+ */
 final class MemberOrders {
 
-    /** How long what is made to go wrong lasts, and how late messages are, as with the command line. */
+    /** The duration and the delay of injected faults match the command line's defaults. */
     private static final Duration FAULT = Duration.ofMinutes(1);
 
     private static final Duration DELAY = Duration.ofMillis(200);
@@ -22,9 +24,9 @@ final class MemberOrders {
     private final Texts texts;
 
     /**
-     * Orders to these members.
+     * Creates the runner.
      *
-     * @param showLog shows the log of the member of this name
+     * @param showLog shows the log of the named member
      */
     MemberOrders(MembersViewModel model, Consumer<String> showLog, Texts texts) {
         this.model = model;
@@ -60,7 +62,7 @@ final class MemberOrders {
         }
     }
 
-    /** Asks whether the cluster shall have one more member. */
+    /** Adds a member, after a confirmation. */
     void add(Window window) {
         int next = size() + 1;
         ask(
@@ -100,7 +102,7 @@ final class MemberOrders {
                 tone);
     }
 
-    /** The dialog goes at once: the cards show how the work goes on, and a refusal is told in the window. */
+    /** The dialog closes without waiting: the cards show the progress, and the main window reports any error. */
     private void ask(Window window, SureDialog.Question question, Order order) {
         new SureDialog(window, question, texts, done -> {
                     done.accept(Optional.empty());

@@ -17,9 +17,9 @@ public final class MemberPaletteTool implements Tool {
     private final Consumer<String> selectLog;
 
     /**
-     * Creates it for the cluster of this page.
+     * Creates the tool.
      *
-     * @param selectLog selects the member of this name in the logs section
+     * @param selectLog selects the named member in the Logs section
      */
     public MemberPaletteTool(Page page, MembersViewModel members, Consumer<String> selectLog) {
         this.page = page;

@@ -37,9 +37,9 @@ public final class MembersView extends HBox implements AutoCloseable {
     private final Subscriptions subscriptions = new Subscriptions();
 
     /**
-     * Shows the model.
+     * Creates the strip.
      *
-     * @param open shows more about the members, when one is clicked
+     * @param open shows the member details when a member is clicked
      */
     public MembersView(MembersViewModel model, Runnable open, Texts texts, InstantSource clock) {
         this.model = model;
@@ -63,7 +63,7 @@ public final class MembersView extends HBox implements AutoCloseable {
         showChips(cards, spare < cards.size() * CHIP_WIDTH);
         ClusterView cluster = model.clusterProperty().get();
         showFacts(cluster, spare < cards.size() * COMPACT_CHIP_WIDTH);
-        // The leader's chip says the same.
+        // Can be omitted for space, because the chips also identify the leader.
         Nodes.show(leader, cluster.leader().isEmpty() || spare - LEADER_WIDTH >= cards.size() * CHIP_WIDTH);
     }
 

@@ -9,23 +9,23 @@ import java.util.stream.Collectors;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 
-/** The members as they were seen last, with what can be done to them. Confined to the FX thread. */
+/** The members as of the last poll, and the actions on them. Confined to the FX thread. */
 public final class MembersViewModel {
 
     /**
-     * One member's card.
+     * The data for one member's card.
      *
-     * @param process what its process does, for members on this machine
-     * @param failure why that has ended by itself or could not be started, and its log
+     * @param process the process state; empty unless the member is local
+     * @param failure why the process crashed or failed to start, with the path of its log
      */
     public record Card(MemberView member, Optional<ProcessState> process, Optional<String> failure) {
 
-        /** Whether its process on this machine does this. */
+        /** Whether the member has a local process in the given state. */
         public boolean isProcess(Class<? extends ProcessState> state) {
             return process.filter(state::isInstance).isPresent();
         }
 
-        /** Whether it is on its way up: started here, but not yet answering. */
+        /** Whether the local process has started but is not responding yet. */
         public boolean isStarting() {
             return !member.standing().isUp() && isProcess(ProcessState.Starting.class);
         }
@@ -37,7 +37,6 @@ public final class MembersViewModel {
 
     private final ReadOnlyObjectWrapper<List<InjectedFault>> faults = new ReadOnlyObjectWrapper<>(List.of());
 
-    /** Members on which these actions are possible. */
     public MembersViewModel(MemberActions actions) {
         this.actions = actions;
     }
@@ -46,7 +45,7 @@ public final class MembersViewModel {
         return actions;
     }
 
-    /** The last round of questions. */
+    /** The result of the last poll. */
     public ReadOnlyObjectProperty<ClusterView> clusterProperty() {
         return cluster.getReadOnlyProperty();
     }
@@ -66,7 +65,7 @@ public final class MembersViewModel {
         return cards.get().stream().anyMatch(card -> card.process().isPresent());
     }
 
-    /** Takes the newest round of questions. */
+    /** Applies the newest of the given poll results. */
     public void accept(List<ClusterView> views) {
         faults.set(actions.faults());
         ClusterView newest = views.getLast()
@@ -80,7 +79,7 @@ public final class MembersViewModel {
                 .toList());
     }
 
-    /** Looks at the processes again. */
+    /** Refreshes the process states. */
     public void refresh() {
         accept(List.of(cluster.get()));
     }

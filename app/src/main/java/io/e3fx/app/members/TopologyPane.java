@@ -13,8 +13,8 @@ import javafx.geometry.Point2D;
 import javafx.scene.layout.Region;
 
 /**
- * The members' cards in two columns, below a single one if their number is odd, with the links between the columns. A card
- * keeps its place when its role changes.
+ * Lays out the member cards in two columns, with the links between them. With an odd number, the first card is centred
+ * on top. A card keeps its place when its role changes.
  */
 final class TopologyPane extends Region {
 

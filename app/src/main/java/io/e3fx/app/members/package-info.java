@@ -1,4 +1,4 @@
-/** The members of the cluster with their roles, terms and indexes, and what can be done with their data. */
+/** The cluster's members with their roles, terms and indexes, and maintenance of their databases. */
 @NullMarked
 package io.e3fx.app.members;
 

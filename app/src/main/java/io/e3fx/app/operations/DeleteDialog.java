@@ -21,22 +21,22 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import javafx.scene.control.Label;
 import javafx.stage.Window;
 
-/** Says what a removal destroys, by name and number, and does it when told to. */
+/** Confirms a delete, showing the names and the number of the affected keys. */
 final class DeleteDialog extends RequestDialog {
 
-    /** What the dialog asks of the page. */
+    /** Callbacks to the page. */
     interface Actions {
-        /** The key is removed. */
+        /** Called after a single key has been deleted. */
         void deleted(KeyNode key);
 
         /** The current v3 revision; absent for v2. Blocks. */
         Result<OptionalLong> revision() throws InterruptedException;
 
-        /** Deletes these as a task, and in directories only the keys as of the revision. */
+        /** Deletes the nodes as a task. Keys written to a directory after the given revision are kept. */
         void deleteAll(List<KeyNode> nodes, OptionalLong revision, KeyTally counted);
     }
 
-    /** What is below the directories. */
+    /** The result of counting the contents of the directories. */
     private sealed interface Counted {
         record Whole(int keys, int directories, boolean isUndoable) implements Counted {}
 
@@ -56,7 +56,7 @@ final class DeleteDialog extends RequestDialog {
     private OptionalLong revision = OptionalLong.empty();
     private KeyTally tally;
 
-    /** Asks whether to remove the keys as they were read, and the directories with all below them. */
+    /** Asks whether to delete the given keys, if still unchanged, and the given directories recursively. */
     DeleteDialog(Window owner, List<KeyNode> nodes, KeyAccess access, PageContext context, Actions actions) {
         super(
                 owner,

@@ -26,12 +26,12 @@ public final class DeletionRun implements Job {
     private final OptionalLong revision;
     private final OperationLimits limits;
 
-    /** Deletes keys as they were read, and directories with whatever they contain. */
+    /** Deletes the keys if they are unchanged, and the directories unconditionally. */
     public DeletionRun(KeyAccess keys, List<KeyNode> nodes, OperationLimits limits) {
         this(keys, nodes, OptionalLong.empty(), limits);
     }
 
-    /** The same, but keys in the directories that were written after the previewed v3 revision are kept and reported. */
+    /** Keeps and reports any key that was written to one of the directories after the previewed v3 revision. */
     public DeletionRun(KeyAccess keys, List<KeyNode> nodes, OptionalLong revision, OperationLimits limits) {
         this.revision = revision;
         this.keys = keys;
@@ -51,7 +51,7 @@ public final class DeletionRun implements Job {
         return task.report();
     }
 
-    /** Returns the directories that were left because something in them has changed. */
+    /** Returns the directories that were not deleted because their contents have changed. */
     private List<KeyNode> delete(List<KeyNode> deleted, MutationTask task) {
         List<KeyNode> modified = new ArrayList<>();
         List<Group> groups = deleted.stream()
@@ -71,7 +71,7 @@ public final class DeletionRun implements Job {
         return modified;
     }
 
-    /** The previewed keys of a modified directory, if they are few enough for a plan. Reports the others. */
+    /** Returns the unchanged keys of a modified directory, if it fits in a plan. Reports changed keys as failures. */
     private List<KeyNode> unchangedKeys(KeyNode directory, MutationTask task) {
         Key path = directory.key();
         List<KeyNode> unchanged = new ArrayList<>();

@@ -10,9 +10,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** What a plan's targets hold now, and the rules of their API on what can be written where. */
+/** The current state of a plan's targets, and the API's restrictions on writing them. */
 sealed interface Destination {
-    /** What exists under this name. */
+    /** Returns the existing key or directory at the target. */
     Optional<KeyNode> at(Key target);
 
     /** Why the source cannot be written to the target. */

@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
-/** What deleting a directory removes, for the confirmation and for the result. Immutable. */
+/** The number of keys that a directory delete removes, for the confirmation and the report. Immutable. */
 sealed interface DirectoryCount {
 
     /** Without revisions a directory must be listed to be counted; this is 100,000 entries and the directory itself. */
@@ -24,7 +24,7 @@ sealed interface DirectoryCount {
 
     record Exact(int keys, int subdirectories, boolean isUndoable) implements DirectoryCount {}
 
-    /** It has this many keys and subdirectories, and may have more. */
+    /** A lower bound on the number of keys and subdirectories. */
     record AtLeast(int entries) implements DirectoryCount {}
 
     /** etcd rejects a range as a whole if the user may not read a part of it. */
@@ -34,7 +34,7 @@ sealed interface DirectoryCount {
 
     record Failed(Problem problem) implements DirectoryCount {}
 
-    /** Blocks. A directory that is small enough to undo is counted without the keys written after the revision. */
+    /** Counts a directory. If it is small enough to undo, keys written after the revision are excluded. Blocks. */
     static DirectoryCount of(KeyAccess keys, Key directory, long maxRevision, BooleanSupplier isCancelled) {
         SubtreeReader.Bounds undoable = JournalLimits.defaults().captured();
         Optional<Revisions> revisions = keys.revisions();
@@ -59,7 +59,9 @@ sealed interface DirectoryCount {
         };
     }
 
-    /** The number of keys in each directory among the nodes, where it can be found out. Blocks. */
+    /**
+     * Counts the keys in each directory among the nodes, omitting directories that cannot be counted exactly. Blocks.
+     */
     static Map<Key, Integer> keyCounts(KeyAccess keys, List<KeyNode> nodes, BooleanSupplier isCancelled) {
         Map<Key, Integer> counts = new HashMap<>();
         for (KeyNode node : nodes) {

@@ -65,10 +65,10 @@ final class DraggedFiles implements AutoCloseable {
     private boolean isReading;
 
     /**
-     * Reads and writes nothing yet.
+     * Performs no I/O.
      *
      * @param temporary the folder for temporary files
-     * @param failed is notified when files cannot be written
+     * @param failed notified when files cannot be written
      */
     DraggedFiles(KeyAccess keys, Background background, Path temporary, Consumer<IOException> failed) {
         this.keys = keys;
@@ -137,7 +137,7 @@ final class DraggedFiles implements AutoCloseable {
             Folders.delete(folder);
             return true;
         } catch (IOException _) {
-            // The system empties its folder for temporary files.
+            // The operating system eventually cleans up its temporary folder.
             return false;
         }
     }

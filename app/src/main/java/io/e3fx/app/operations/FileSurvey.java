@@ -23,10 +23,10 @@ import java.util.function.BooleanSupplier;
 import java.util.function.IntConsumer;
 import java.util.stream.Stream;
 
-/** Reads files and folders of this machine that shall become keys, and makes the plan. To be used once. */
+/** Reads local files and folders and plans their import as keys. Single use. */
 public final class FileSurvey {
 
-    /** Deeper folders are not meant for keys. */
+    /** Folders nested more deeply are unlikely to be meant for import, and are skipped. */
     private static final int MAX_DEPTH = 16;
 
     private final Map<Key, Path> files = new LinkedHashMap<>();
@@ -37,7 +37,7 @@ public final class FileSurvey {
     private int count;
     private long bytes;
 
-    /** Of these, at most as many as the limits allow at once. */
+    /** Ignores dropped files beyond the limit on the number of files. */
     public FileSurvey(List<Path> dropped, KeyAccess keys, OperationLimits limits, InstantSource clock) {
         this.survey = new TransferSurvey(keys, limits, clock);
         this.limits = limits;
@@ -50,12 +50,12 @@ public final class FileSurvey {
         }
     }
 
-    /** What they will be called, each with a slash first. */
+    /** Returns the key name of each file, with a leading slash. */
     public List<Key> names() {
         return List.copyOf(files.keySet());
     }
 
-    /** Reads the files, then what is where they shall go; waits. */
+    /** Reads the files and their target keys, and returns the plan. Blocks. */
     public TransferSurvey.Result survey(Transfer transfer, BooleanSupplier isCancelled, IntConsumer progress) {
         Instant began = clock.instant();
         leftOut.clear();

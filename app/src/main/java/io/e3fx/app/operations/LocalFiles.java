@@ -8,27 +8,25 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Reads files of this machine that shall become values. Stateless. */
+/** Reads local files for use as values. Stateless. */
 public final class LocalFiles {
 
-    /** What a file gave. Immutable. */
+    /** The result of reading a file. Immutable. */
     public sealed interface Content {
-        /** Its text. */
         record Text(String text) implements Content {}
 
-        /** It is larger than a value may be. */
+        /** The file exceeds the maximum value size. */
         record TooLarge(int maxBytes) implements Content {}
 
-        /** It is no text in UTF-8: members would destroy its bytes. */
+        /** The file is not valid UTF-8, so its bytes might not be preserved. */
         record NotText() implements Content {}
 
-        /** It could not be read. */
         record Unreadable(String details) implements Content {}
     }
 
     private LocalFiles() {}
 
-    /** Reads a file of at most so many bytes; waits for the disk. */
+    /** Reads a file of at most {@code maxBytes}. Blocks on disk I/O. */
     public static Content read(Path file, int maxBytes) {
         try (InputStream in = Files.newInputStream(file)) {
             byte[] bytes = in.readNBytes(maxBytes + 1);

@@ -30,10 +30,9 @@ import javafx.scene.layout.VBox;
 import javafx.stage.FileChooser;
 import javafx.stage.Window;
 
-/** Asks for the path of a new key or directory, its value and its time to live, and makes it. */
+/** Asks for the path, value and TTL of a new key or directory, and creates it. */
 public final class NewNodeDialog extends RequestDialog {
 
-    /** What is made. */
     public enum Kind {
         KEY("key", Icon.ADD_KEY),
         DIRECTORY("directory", Icon.ADD_DIRECTORY),
@@ -50,13 +49,13 @@ public final class NewNodeDialog extends RequestDialog {
     }
 
     /**
-     * Where it is made.
+     * The location of the new node.
      *
-     * @param directory where it shall be, if nothing else is typed
-     * @param connection which says what keys are called
+     * @param directory the default parent directory
+     * @param connection determines the path syntax
      */
     public record Place(Key directory, ClusterAccess connection) {
-        /** What is there before anything is typed. */
+        /** Returns the initial text of the path field. */
         String text() {
             char separator = connection.separator();
             if (directory.isRoot()) {
@@ -77,9 +76,9 @@ public final class NewNodeDialog extends RequestDialog {
     private final TextField ttl = new TextField();
 
     /**
-     * Asks.
+     * Creates the dialog.
      *
-     * @param made told the path of what was made
+     * @param made receives the path of the created node
      */
     public NewNodeDialog(
             Window owner, Kind kind, Place place, KeyAccess access, PageContext context, Consumer<Key> made) {

@@ -1,11 +1,11 @@
 package io.e3fx.app.operations;
 
-/** What to do with a key whose name is taken where it shall go. */
+/** The policy for a key that already exists at the destination. */
 public enum OnExisting {
-    /** Leave both as they are. */
+    /** Leaves the source and the destination unchanged. */
     SKIP,
-    /** Replace what the plan saw there; what has come or changed since is left. */
+    /** Replaces the key, unless it was created or modified after planning. */
     OVERWRITE,
-    /** Do nothing more. */
+    /** Stops the task. */
     STOP
 }

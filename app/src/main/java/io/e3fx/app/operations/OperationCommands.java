@@ -38,7 +38,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import javafx.stage.FileChooser;
 
-/** Moving, copying, renaming and deleting keys of one cluster, planned first. Confined to the FX thread. */
+/** Commands that plan and then move, copy, rename or delete keys of one cluster. Confined to the FX thread. */
 public final class OperationCommands implements TreeDrops, AutoCloseable {
 
     private static final OperationLimits LIMITS = OperationLimits.defaults();
@@ -53,13 +53,6 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
     private final DraggedFiles draggedFiles;
     private final ChangeTexts texts;
 
-    /**
-     * Does nothing yet.
-     *
-     * @param page where the keys are shown
-     * @param changes what is done can be taken back there
-     * @param tasks work on many keys is one of them
-     */
     public OperationCommands(Page page, ChangesViewModel changes, TasksViewModel tasks) {
         this.page = page;
         this.cluster = page.cluster();
@@ -77,7 +70,6 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
         texts = new ChangeTexts(context.texts(), context.sentences());
     }
 
-    /** Lets the menu do this. */
     public void register(CommandTable table) {
         table.on(AppCommand.RENAME, this::rename)
                 .on(AppCommand.MOVE_TO, () -> askWhere(Activity.MOVE))
@@ -104,7 +96,7 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
                 true));
     }
 
-    /** Asks whether to remove what is chosen. */
+    /** Asks whether to delete the selected keys. */
     public void deleteChosen() {
         List<Key> paths = chosen();
         if (paths.size() == 1) {
@@ -119,7 +111,7 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
         }
     }
 
-    /** Asks whether to remove these, as they are now. */
+    /** Reads the current state of the given paths and asks whether to delete them. */
     public void deleteAll(List<Key> paths) {
         List<Key> wanted = withoutRoot(paths);
         context.background().run(() -> wanted.stream().flatMap(this::read).toList(), nodes -> {
@@ -129,7 +121,7 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
         });
     }
 
-    /** Asks whether to remove these, as they were read. */
+    /** Asks whether to delete the given nodes, which have already been read. */
     public void delete(List<KeyNode> nodes) {
         if (!page.safeguard().mayWrite()) {
             return;
@@ -208,7 +200,7 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
         ask(new TransferDialog.Question(Activity.FILES, survey.names(), directory, true), survey::survey);
     }
 
-    /** Asks for files, and makes keys of them where the tree stands. */
+    /** Asks for files and imports them into the selected directory. */
     private void chooseFiles() {
         FileChooser chooser = new FileChooser();
         chooser.setTitle(text("files.title"));
@@ -218,7 +210,7 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
         }
     }
 
-    /** Does work on many keys as a task, of which all that it changes is one entry of the journal. */
+    /** Runs a job as a task and records all its changes as one journal entry. */
     public void run(TaskLabel label, KeyTally planned, Function<KeyAccess, Job> work, Runnable whenAllDone) {
         if (page.safeguard().mayWrite()) {
             page.safeguard().sure(texts.confirmation(label, planned), () -> start(label, work, whenAllDone));
@@ -254,7 +246,7 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
         }
     }
 
-    /** Says that something is done, and offers to undo the journal entry with this number if that is possible. */
+    /** Shows a success message, with an undo action if the given journal entry can be undone. */
     public void done(String sentence, long number) {
         if (access.isUndoable(number)) {
             host.offer(sentence, text("changes.undo"), () -> undo.take(number, Direction.UNDO));
@@ -289,7 +281,7 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
         }
     }
 
-    /** Asks how long these shall live. */
+    /** Asks for a new TTL for the given paths. */
     public void askTime(List<Key> paths) {
         if (!paths.isEmpty() && page.safeguard().mayWrite()) {
             context.background().run(() -> TtlRequests.firstExpiring(access, paths), first -> {
@@ -313,7 +305,7 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
                 .show();
     }
 
-    /** Lets these live longer, or for ever. */
+    /** Sets, extends or removes the TTL of the given paths. */
     public void changeTime(List<Key> paths, TtlRun.Change change, TtlRun.Notice notice) {
         if (paths.isEmpty() || !page.safeguard().mayWrite()) {
             return;
@@ -339,7 +331,7 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
         new WriteDialog(page, path, shown, access, node -> delete(List.of(node))).show();
     }
 
-    /** Asks where keys of another cluster, or of this one's other API, shall go here. */
+    /** Asks where to copy keys from another cluster, or from this cluster's other API. */
     public void takeOver(ShownCluster other, List<Key> keys) {
         List<Key> sources = withoutRoot(keys);
         if (sources.isEmpty()) {
@@ -361,7 +353,7 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
                 survey::survey);
     }
 
-    /** What is chosen, or all that is in the root when that is. */
+    /** Returns the selected keys, or the root's children if nothing below the root is selected. */
     public List<Key> chosenOrAll() {
         List<Key> chosen = chosen();
         if (!chosen.isEmpty()) {
@@ -415,7 +407,7 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
         return cluster.session().access();
     }
 
-    /** The keys and directories that are chosen, of which none is in another; not the root. */
+    /** Returns the outermost selected keys and directories, excluding the root. */
     public List<Key> chosen() {
         return withoutRoot(cluster.keys().selectedKeys());
     }

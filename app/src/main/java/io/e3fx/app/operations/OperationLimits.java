@@ -3,13 +3,13 @@ package io.e3fx.app.operations;
 import io.e3fx.app.session.SubtreeReader;
 
 /**
- * How much is done at once. Immutable.
+ * Limits for operations on many keys. Immutable.
  *
- * @param planned keys and directories of one plan, and bytes of their values: they are held in memory, with the
- *     answers, until the change is forgotten; more is better copied by a backup
- * @param requestsInFlight at a time: a few keep a cluster busy and leave room for everyone else
- * @param maxFiles that are dropped at once
- * @param maxFileBytes of one file; a larger value makes every member and watcher slow
+ * @param planned the maximum nodes and value bytes of a plan. They stay in memory, with the responses, until the
+ *     journal entry is evicted; larger copies should use a backup
+ * @param requestsInFlight the number of concurrent requests; kept low to leave capacity for other clients
+ * @param maxFiles the maximum number of files in one drop
+ * @param maxFileBytes the maximum file size; larger values slow down every member and watcher
  */
 public record OperationLimits(SubtreeReader.Bounds planned, int requestsInFlight, int maxFiles, int maxFileBytes) {
 

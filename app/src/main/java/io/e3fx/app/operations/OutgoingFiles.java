@@ -25,10 +25,10 @@ import java.util.function.BooleanSupplier;
 /** Keys as files and directories as folders, held in memory until they are written. Not modified after {@link #read}. */
 public final class OutgoingFiles {
 
-    /** What can be written while a mouse button is held down; more is left to programs. */
+    /** Small enough to be written during a drag. */
     static final SubtreeReader.Bounds MOST = new SubtreeReader.Bounds(200, 4L * 1024 * 1024);
 
-    /** What no name of a file may have on one system or another. */
+    /** Characters that some operating systems forbid in file names. */
     private static final String UNFIT = "[<>:\"/\\\\|?*\\p{Cntrl}\\p{Cs}]";
 
     /** The start of a name that Windows treats as a device, with or without an extension. */
@@ -46,10 +46,10 @@ public final class OutgoingFiles {
     }
 
     /**
-     * Reads keys and directories with all that is listed below them. Waits for the cluster; does not touch the disk.
+     * Reads keys and directories recursively. Blocks on the cluster, but does not touch the disk.
      *
-     * @param folder where they will be written
-     * @return empty if something could not be read, is too large, or has lost bytes
+     * @param folder where the files will be written
+     * @return empty if any key could not be read or has lost bytes, or if the data is too large
      */
     static Optional<OutgoingFiles> read(KeyAccess keys, List<Key> paths, Path folder, BooleanSupplier isCancelled) {
         OutgoingFiles outgoing = new OutgoingFiles(folder);
@@ -117,7 +117,7 @@ public final class OutgoingFiles {
         }
     }
 
-    /** A name that a file can have on every system, for something that is called so. */
+    /** Converts a name to a file name that is valid on every operating system. */
     public static String fileName(String called) {
         String name = called.replaceAll(UNFIT, "_").replaceFirst(DEVICE, "$1_");
         if (UserFiles.isMetadata(name)) {

@@ -15,7 +15,7 @@ import javafx.scene.control.RadioButton;
 import javafx.scene.control.ToggleGroup;
 import javafx.scene.layout.VBox;
 
-/** What a plan will do, and what to do where a name is taken. */
+/** Previews a plan and asks how to handle keys that already exist. */
 final class PlanPane extends VBox {
 
     private static final double ROW_HEIGHT = 28;
@@ -82,7 +82,7 @@ final class PlanPane extends VBox {
         return plan;
     }
 
-    /** What the person wants where a name is taken; if none is, nothing that comes meanwhile is replaced. */
+    /** Returns the selected policy. If no target existed during planning, keys created since then are skipped. */
     OnExisting onExisting() {
         return choices.getSelectedToggle() == null
                 ? OnExisting.SKIP

@@ -5,7 +5,7 @@ import io.e3fx.launcher.client.KeyRange;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** What a preview says about the ranges that a plan could not read and the leases that it does not keep. */
+/** Preview warnings about ranges that a plan could not read and leases that it does not preserve. */
 public final class PlanWarnings {
 
     private static final int MAX_NAMED_RANGES = 6;

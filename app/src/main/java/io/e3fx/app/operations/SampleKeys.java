@@ -8,7 +8,7 @@ import io.e3fx.launcher.client.Ttl;
 import java.time.Duration;
 import java.util.List;
 
-/** Keys as a small company might have them, to look at and to play with. */
+/** Realistic sample keys for trying out the app. */
 public final class SampleKeys {
 
     private record Sample(String key, String value, Ttl ttl) {}
@@ -65,7 +65,7 @@ public final class SampleKeys {
 
     private SampleKeys() {}
 
-    /** Makes those that are not there yet; waits. Answers how many were made. */
+    /** Creates the sample keys that do not exist yet, and returns how many were created. Blocks. */
     public static int write(KeyAccess keys) {
         int made = 0;
         for (Sample sample : SAMPLES) {

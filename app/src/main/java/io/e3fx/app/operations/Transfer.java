@@ -10,21 +10,15 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/**
- * What a person wants moved or copied, and where to. Immutable.
- *
- * @param kind whether the originals go
- * @param routes from where to where
- */
+/** A request to move or copy keys, as routes from sources to targets. Immutable. */
 public record Transfer(Kind kind, List<Route> routes) {
 
-    /** Whether the originals go. */
     public enum Kind {
         MOVE,
         COPY,
         /** Deleted keys are created again. */
         RESTORE,
-        /** A copy from another cluster, API or file: its paths and lease IDs mean nothing here. */
+        /** A copy from another cluster, API or file, whose paths and lease IDs are unrelated to the destination's. */
         TAKE_OVER,
         /** A copy from a snapshot: a key keeps its lease if that exists here, and otherwise gets a new one. */
         FROM_SNAPSHOT;
@@ -38,10 +32,10 @@ public record Transfer(Kind kind, List<Route> routes) {
         }
     }
 
-    /** One key or directory with all below it, and what it shall be called then. */
+    /** A source key or subtree, and its new path. */
     public record Route(Key source, Key target) {
 
-        /** Where a key goes that is at or below the source. */
+        /** Maps a key at or below the source to its target path. */
         Key place(Key key) {
             return key.moved(source, target);
         }
@@ -59,11 +53,11 @@ public record Transfer(Kind kind, List<Route> routes) {
     public enum Fault {
         /** The root can be neither moved nor replaced. */
         ROOT,
-        /** It is there already. */
+        /** The source and the target are the same. */
         SAME_PLACE,
-        /** A directory can not go into itself. */
+        /** A directory cannot be moved or copied into itself. */
         INTO_ITSELF,
-        /** Two would have the same name. */
+        /** Two sources would have the same target. */
         SAME_NAME
     }
 
@@ -72,9 +66,9 @@ public record Transfer(Kind kind, List<Route> routes) {
     }
 
     /**
-     * Everything into a directory, under the names that it has; what lies in another of the sources goes with that.
+     * Transfers the sources into a directory, keeping their names. A source nested in another moves with its ancestor.
      *
-     * @param separator what separates the names there
+     * @param separator the destination's separator
      */
     public static Transfer into(Kind kind, List<Key> sources, Key directory, char separator) {
         return new Transfer(
@@ -84,12 +78,12 @@ public record Transfer(Kind kind, List<Route> routes) {
                         .toList());
     }
 
-    /** One key or directory, to be called that. */
+    /** Transfers one key or directory to the given path. */
     public static Transfer to(Kind kind, Key source, Key target) {
         return new Transfer(kind, List.of(new Route(source, target)));
     }
 
-    /** Without those that lie in another one. */
+    /** Returns the paths that are not nested in another of the given paths. */
     public static List<Key> outermost(List<Key> paths) {
         List<Key> kept = new ArrayList<>();
         for (Key path : paths.stream().distinct().sorted().toList()) {
@@ -100,7 +94,7 @@ public record Transfer(Kind kind, List<Route> routes) {
         return kept;
     }
 
-    /** Why this is impossible. A key that is not a directory can go below its own name. */
+    /** Returns why the transfer is impossible, if it is. Unlike a directory, a key may move below its own name. */
     public Optional<Fault> fault(Predicate<Key> isDirectory) {
         Set<Key> targets = new HashSet<>();
         for (Route route : routes) {
@@ -121,7 +115,7 @@ public record Transfer(Kind kind, List<Route> routes) {
         return Optional.empty();
     }
 
-    /** What it is about, in one path. */
+    /** Describes the source and the target in one line. */
     public String subject() {
         return routes.size() == 1
                 ? routes.getFirst().source() + " \u2192 " + routes.getFirst().target()

@@ -26,20 +26,18 @@ import javafx.scene.layout.VBox;
 import javafx.stage.Window;
 
 /**
- * Asks where keys shall be moved or copied, reads what that means, and shows it before anything is done. One key whose
- * new place is free is done at once.
+ * Asks where to move or copy keys, and previews the plan before applying it. A single key whose target does not exist
+ * is transferred without a preview.
  */
 final class TransferDialog extends RequestDialog {
 
     /**
-     * What is asked for.
+     * The input of the dialog.
      *
-     * @param activity moving, copying or taking files in
-     * @param kind of the transfer
-     * @param sources what
-     * @param place the field's first content: the new path of one, the directory for several
-     * @param isComplete whether that is the answer already, so that the plan is shown at once
-     * @param elsewhere the name of the other cluster that keys are copied to, if it is another
+     * @param activity a move, a copy or a file import
+     * @param place the initial destination: the new path for one source, or the directory for several
+     * @param isComplete whether the destination is already known, so that the plan is shown immediately
+     * @param elsewhere the name of the destination cluster, if it differs from the source
      */
     record Question(
             Activity activity,
@@ -62,7 +60,7 @@ final class TransferDialog extends RequestDialog {
                     Optional.empty());
         }
 
-        /** Whether the place is the new path itself. */
+        /** Whether the destination is the new path itself rather than its directory. */
         boolean isOne() {
             return sources.size() == 1 && activity != Activity.FILES;
         }
@@ -75,7 +73,7 @@ final class TransferDialog extends RequestDialog {
         }
     }
 
-    /** Reads what a transfer means; waits. */
+    /** Plans a transfer. Blocks. */
     interface Survey {
         TransferSurvey.Result survey(Transfer transfer, BooleanSupplier isCancelled, IntConsumer progress);
     }
@@ -93,10 +91,10 @@ final class TransferDialog extends RequestDialog {
     private Optional<PlanPane> planned = Optional.empty();
 
     /**
-     * Asks.
+     * Creates the dialog.
      *
-     * @param there the connection over which it is done
-     * @param start told what to do when the person wants it
+     * @param there the destination's connection
+     * @param start receives the plan once the user accepts it
      */
     TransferDialog(
             Window owner,

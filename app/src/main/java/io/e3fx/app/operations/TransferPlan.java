@@ -18,14 +18,13 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * What will be made where. Immutable.
+ * The keys and directories that a transfer will write. Immutable.
  *
- * @param kind whether the originals go
- * @param items directories before what goes into them
- * @param readAt when it was read, for times to live
+ * @param items ordered so that directories precede their contents
+ * @param readAt when the sources were read, for computing remaining TTLs
  * @param leftOut skipped files: too large, binary, unreadable, or metadata such as {@code .git}
  * @param liveLeases the leases of a snapshot's keys that exist at the target
- * @param unreadable what the plan could not see
+ * @param unreadable the ranges that could not be read
  */
 public record TransferPlan(
         Transfer.Kind kind,
@@ -35,7 +34,7 @@ public record TransferPlan(
         Set<Long> liveLeases,
         Unreadable unreadable) {
     /**
-     * The ranges that the users of the two sides may not read. Nothing is planned from them.
+     * The source and target ranges that the user may not read, which the plan excludes.
      *
      * @param hasHiddenKeys whether the source may also have hidden v2 keys
      */
@@ -43,28 +42,26 @@ public record TransferPlan(
         static final Unreadable NONE = new Unreadable(List.of(), List.of(), false);
     }
 
-    /** What is at a place where something shall be made. */
+    /** The current state of a target. */
     public enum Place {
-        /** Nothing. */
+        /** The target does not exist. */
         FREE,
-        /** A directory, into which a directory's content goes. */
+        /** An existing directory, into which the source directory is merged. */
         MERGED,
         /** A key with the same value, and with the same lease or no TTL: there is nothing to copy. */
         SAME,
-        /** A key: the person decides. */
+        /** An existing key; the user decides whether to overwrite it. */
         TAKEN,
-        /** It cannot be written; see {@link Item#obstacle}. */
+        /** The target cannot be written; see {@link Item#obstacle}. */
         BLOCKED
     }
 
     /**
-     * One key or directory.
+     * One key or directory to transfer.
      *
-     * @param source as it was read
-     * @param target its new path
-     * @param place what is there
-     * @param existing the key that is there, if the place is taken
-     * @param obstacle why it is blocked
+     * @param place the current state of the target
+     * @param existing the conflicting key at the target, if any
+     * @param obstacle why the item is blocked, if it is
      */
     public record Item(
             KeyNode source, Key target, Place place, Optional<KeyNode> existing, Optional<Blocked> obstacle) {
@@ -80,7 +77,7 @@ public record TransferPlan(
         liveLeases = Set.copyOf(liveLeases);
     }
 
-    /** A plan that has not looked for leases. */
+    /** Creates a plan without live leases or unreadable ranges. */
     public TransferPlan(Transfer.Kind kind, List<Item> items, Instant readAt, List<String> leftOut) {
         this(kind, items, readAt, leftOut, Set.of(), Unreadable.NONE);
     }
@@ -93,7 +90,6 @@ public record TransferPlan(
         return new TransferPlan(kind, items, readAt, files, liveLeases, unreadable);
     }
 
-    /** The same plan with other ranges that it could not see at the destination. */
     public TransferPlan withUnreadableTargets(List<KeyRange> ranges) {
         return new TransferPlan(
                 kind,
@@ -105,9 +101,9 @@ public record TransferPlan(
     }
 
     /**
-     * Compares what shall be made with what is there.
+     * Builds a plan by comparing the sources with the destination.
      *
-     * @param sources what was read, in the order of the transfer's routes
+     * @param sources one subtree per route, in route order
      */
     static TransferPlan of(Transfer transfer, List<Subtree> sources, Destination destination, Instant readAt) {
         List<Item> items = new ArrayList<>();
@@ -157,7 +153,7 @@ public record TransferPlan(
         return kind != Transfer.Kind.TAKE_OVER && source.lease() != 0 && source.lease() == target.lease();
     }
 
-    /** How many keys have a lease in another cluster, and so get a TTL here that nobody renews. */
+    /** Counts the keys whose lease does not exist at the destination, so that they get a TTL that no client renews. */
     public int unrenewedCount() {
         if (kind == Transfer.Kind.FROM_SNAPSHOT) {
             return (int)
@@ -188,7 +184,7 @@ public record TransferPlan(
                 .count();
     }
 
-    /** The part of the plan that makes these keys, with the directories that they are in. */
+    /** Restricts the plan to the given target keys and their ancestor directories. */
     public TransferPlan only(Set<Key> targets) {
         List<Item> possible =
                 items.stream().filter(item -> item.place() != Place.BLOCKED).toList();
@@ -202,7 +198,7 @@ public record TransferPlan(
         return new TransferPlan(kind, kept, readAt, leftOut, liveLeases, unreadable);
     }
 
-    /** What it does if nobody has changed the keys. */
+    /** Returns the effects of the plan, assuming no conflicts. */
     public KeyTally tally(OnExisting onExisting) {
         if (onExisting == OnExisting.STOP && count(Place.TAKEN) > 0) {
             return KeyTally.NONE;
@@ -217,29 +213,25 @@ public record TransferPlan(
         return keyCount() > 0 ? keys : KeyTally.of(Effect.DIRECTORY, count(Place.FREE));
     }
 
-    /** How many keys. */
     public int keyCount() {
         return (int) items.stream().filter(item -> !item.source().isDirectory()).count();
     }
 
-    /** How many directories. */
     public int directoryCount() {
         return items.size() - keyCount();
     }
 
-    /** How many stand so. */
     public int count(Place place) {
         return (int) items.stream().filter(item -> item.place() == place).count();
     }
 
-    /** How large the values are together. */
     public long valueBytes() {
         return items.stream()
                 .mapToLong(item -> Subtree.valueBytes(item.source()))
                 .sum();
     }
 
-    /** The keys in whose values bytes are lost. */
+    /** Returns the keys whose values may have lost non-UTF-8 bytes. */
     public List<Key> damaged() {
         return items.stream()
                 .map(Item::source)
@@ -248,7 +240,7 @@ public record TransferPlan(
                 .toList();
     }
 
-    /** Whether it is one key that finds its place free, so that there is nothing to decide. */
+    /** Whether the plan has one item, no conflict and no warning, and so needs no preview. */
     public boolean isPlain() {
         return items.size() == 1
                 && count(Place.FREE) == 1

@@ -41,7 +41,6 @@ public final class TransferRun implements Job {
     private final OperationLimits limits;
     private final InstantSource clock;
 
-    /** Prepares it. */
     public TransferRun(
             KeyAccess keys, TransferPlan plan, OnExisting onExisting, OperationLimits limits, InstantSource clock) {
         this.keys = keys;
@@ -78,7 +77,7 @@ public final class TransferRun implements Job {
                 task.skip(failure);
             }
         });
-        // Nor is it created if all that it would contain is skipped.
+        // Do not create a directory if all of its contents are skipped.
         Set<Key> needed = items.stream()
                 .map(item -> item.source().key())
                 .filter(key -> !keptDirectories.contains(key))
@@ -87,13 +86,13 @@ public final class TransferRun implements Job {
         items.removeIf(item -> item.source().isDirectory()
                 && keptDirectories.contains(item.source().key())
                 && !needed.contains(item.source().key()));
-        // A target that is itself moved away is written after that, and only if it is free by then.
+        // If a target is also a source, write it after it has been moved away, and only if that succeeded.
         Set<Bytes> vacated = isMove && task.hasTransactions() ? sourceKeys() : Set.of();
         items.sort(Comparator.<Item>comparingInt(
                         item -> vacated.contains(item.target().bytes())
                                 ? item.target().bytes().size()
                                 : 0)
-                // A TTL is sent as it is now, so the shortest goes first.
+                // Remaining TTLs are computed once, so write the shortest first.
                 .thenComparing(item ->
                         item.source().lease() == 0 ? item.source().expiration().orElse(Instant.MAX) : Instant.MAX));
         List<Item> sent = new ArrayList<>();
@@ -123,7 +122,7 @@ public final class TransferRun implements Job {
                 .collect(Collectors.toSet());
     }
 
-    /** Why an item is not even tried. */
+    /** Returns the reason to skip an item, if any. */
     private Optional<TaskFailure> obstacle(Item item, Instant now) {
         Key source = item.source().key();
         return switch (item.place()) {

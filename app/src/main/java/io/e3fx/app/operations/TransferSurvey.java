@@ -29,24 +29,20 @@ import java.util.function.BooleanSupplier;
 import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
 
-/** Reads what a transfer would take and what is where it would go, and makes the plan. Immutable. */
+/** Reads the sources and targets of a transfer and builds its plan. Immutable. */
 public final class TransferSurvey {
 
-    /** What reading gave. Immutable. */
     public sealed interface Result {
-        /** All was read. */
         record Planned(TransferPlan plan) implements Result {}
 
-        /** It is more than one plan may hold. */
+        /** The keys exceed the limits of a plan. */
         record TooLarge(int nodesSoFar) implements Result {}
 
-        /** There is nothing of that name. */
+        /** A source key or directory does not exist. */
         record Missing(Key key) implements Result {}
 
-        /** It could not be read. */
         record Failed(Problem problem) implements Result {}
 
-        /** It was told to end. */
         record Cancelled() implements Result {}
     }
 
@@ -61,12 +57,11 @@ public final class TransferSurvey {
     private final OperationLimits limits;
     private final InstantSource clock;
 
-    /** Reads no more than the limits allow. */
     public TransferSurvey(KeyAccess keys, OperationLimits limits, InstantSource clock) {
         this(keys, keys, limits, clock);
     }
 
-    /** The same where what is taken is in another store than the places where it goes. */
+    /** Plans transfers whose sources and targets are in different keyspaces. */
     public TransferSurvey(KeyAccess sources, KeyAccess keys, OperationLimits limits, InstantSource clock) {
         this.sources = sources;
         this.keys = keys;
@@ -74,7 +69,7 @@ public final class TransferSurvey {
         this.clock = clock;
     }
 
-    /** Reads; waits for the answers. */
+    /** Reads the sources and targets, and returns the plan. Blocks. */
     public Result survey(Transfer transfer, BooleanSupplier isCancelled, IntConsumer progress) {
         Instant began = clock.instant();
         List<Subtree> read = new ArrayList<>();
@@ -114,10 +109,10 @@ public final class TransferSurvey {
     }
 
     /**
-     * Compares what was read with what is at the targets; waits for the answers.
+     * Plans a transfer whose sources have already been read. Blocks while reading the targets.
      *
-     * @param sources for each route, directories before what is in them
-     * @param began when reading began, for times to live
+     * @param sources one subtree per route, with directories before their contents
+     * @param began when reading began, for computing remaining TTLs
      */
     public Result planned(Transfer transfer, List<Subtree> sources, BooleanSupplier isCancelled, Instant began) {
         try {
@@ -207,7 +202,7 @@ public final class TransferSurvey {
                                     instanceof ReadResult.Found(KeyNode above, long _)) {
                         existing.put(above.key(), above);
                     }
-                    // What else is refused is told when something is made there.
+                    // Other rejections are reported when the target is written.
                 }
                 case ReadResult.Failed(Problem problem) -> {
                     return new Result.Failed(problem);
@@ -260,7 +255,7 @@ public final class TransferSurvey {
         return new Result.Failed(((io.e3fx.app.session.Result.Failed<?>) read).problem());
     }
 
-    /** Of a directory, which may be very large, the children where something shall go: no more than the plan has. */
+    /** Collects only the children that are targets of the plan, because the directory may be very large. */
     private static final class Wanted implements Listing {
         private final Set<Key> targets;
         private final List<KeyNode> children = new ArrayList<>();

@@ -21,7 +21,7 @@ import javafx.scene.control.Tooltip;
 import javafx.scene.layout.VBox;
 import javafx.stage.Window;
 
-/** Asks what shall become of the time to live of what is chosen. */
+/** Asks whether to set, extend or remove the TTL of the selected keys. */
 final class TtlDialog extends RequestDialog {
 
     private final PageContext context;
@@ -33,12 +33,12 @@ final class TtlDialog extends RequestDialog {
     private final CheckBox quiet = new CheckBox();
 
     /**
-     * Asks.
+     * Creates the dialog.
      *
-     * @param paths what is chosen, at least one
+     * @param paths the selected paths; never empty
      * @param canExtend whether any of them expires
-     * @param hasSilentRefresh whether the user can choose that watchers are not notified
-     * @param decided told what to do
+     * @param hasSilentRefresh whether the user can choose not to notify watchers
+     * @param decided receives the user's choice
      */
     TtlDialog(
             Window owner,

@@ -20,25 +20,31 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Gives several keys and directories another time to live; each is read first and changed only while it is the same. */
+/**
+ * Changes the TTL of several keys and directories. Reads each one first, and writes a key only if it is still
+ * unchanged.
+ */
 public final class TtlRun implements Job {
 
-    /** What shall become of the times. Immutable. */
+    /** The TTL change to apply. Immutable. */
     public sealed interface Change {
-        /** Each has this time from now. */
+        /** Sets the TTL, counting from now. */
         record To(Duration time) implements Change {}
 
-        /** Each has this much more than is left; permanent keys are skipped. */
+        /** Extends the remaining TTL. Keys without a TTL are skipped. */
         record Longer(Duration more) implements Change {}
 
-        /** Each lives for ever. */
+        /** Removes the TTL. */
         record Forever() implements Change {}
     }
 
-    /** Whether watchers are told of a new time. */
+    /** Whether watchers are notified of the new TTL. */
     public enum Notice {
         TELL,
-        /** {@code refresh=true}: the values stay with the cluster and no watcher wakes; means nothing to {@link Change.Forever}. */
+        /**
+         * Uses {@code refresh=true}, which neither resends values nor notifies watchers. Ignored for {@link
+         * Change.Forever}.
+         */
         QUIET
     }
 
@@ -49,7 +55,6 @@ public final class TtlRun implements Job {
     private final OperationLimits limits;
     private final Scheduler clock;
 
-    /** Changes these. */
     public TtlRun(
             KeyAccess keys, List<Key> paths, Change change, Notice notice, OperationLimits limits, Scheduler clock) {
         this.keys = keys;
@@ -79,7 +84,7 @@ public final class TtlRun implements Job {
                 nodes.stream().map(node -> Mutation.Group.of(request(node))).toList(),
                 failed -> task.fail(MutationTask.failure(failed, Optional.of(nodes.get(failed.groupIndex())))));
         TaskReport report = task.report();
-        // A task that ends while it reads has not come to know its other steps.
+        // A task that was cancelled while reading has not registered all its steps.
         boolean isCut = report.totalCount() < paths.size() && report.end() == TaskReport.End.COMPLETE;
         return new TaskReport(
                 report.doneCount(),

@@ -34,7 +34,7 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 
-/** A write with conditions, put together by hand; shows the request as a curl line, sends it, shows the answer. */
+/** Lets the user compose a conditional write. Shows the request as a curl command, sends it, and shows the response. */
 final class WriteDialog extends RequestDialog {
 
     private static final int MOST_SHOWN = 400;
@@ -56,9 +56,9 @@ final class WriteDialog extends RequestDialog {
     private final Label answer = Nodes.paragraph("", "write-answer");
 
     /**
-     * Begins with a key, as it is shown.
+     * Prefills the form from the displayed key.
      *
-     * @param previewDelete takes over a recursive v3 delete, which is guarded by the revision of its preview
+     * @param previewDelete handles a recursive v3 delete, which is guarded by the revision of its preview
      */
     WriteDialog(Page page, Key path, Optional<KeyNode> shown, KeyAccess access, Consumer<KeyNode> previewDelete) {
         super(
@@ -230,7 +230,7 @@ final class WriteDialog extends RequestDialog {
         fit();
     }
 
-    /** The answer, and the index that the next comparison needs. */
+    /** Describes the response, and updates the index field for the next conditional write. */
     private String said(Event event) {
         if (!event.action().isRemoval() && !event.node().isDirectory()) {
             prevIndex.setText(

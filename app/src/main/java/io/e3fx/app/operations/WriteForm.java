@@ -12,16 +12,12 @@ import java.util.OptionalLong;
 import java.util.Set;
 
 /**
- * A write as a person puts it together by hand: v2's parameters, as typed. Immutable.
+ * The v2 parameters of a write, as the user typed them. Immutable.
  *
- * @param method what is sent
- * @param key where to
- * @param value what is written; a refresh, a directory and a removal have none
- * @param ttl a time as {@link TtlText} reads it, or nothing
- * @param prevIndex a modifiedIndex, or nothing
- * @param prevValue a value, or nothing
- * @param prevExist whether it must exist
- * @param flags switches that are on
+ * @param value ignored for a refresh, a directory or a delete
+ * @param ttl a duration in {@link TtlText} syntax, or blank
+ * @param prevIndex the expected modifiedIndex, or blank
+ * @param prevValue the expected value, or empty
  */
 public record WriteForm(
         Method method,
@@ -33,45 +29,41 @@ public record WriteForm(
         PrevExist prevExist,
         Set<Flag> flags) {
 
-    /** What is sent. */
     public enum Method {
         PUT,
         POST,
         DELETE
     }
 
-    /** Whether it must exist. */
+    /** Whether the key must already exist. */
     public enum PrevExist {
         ANY,
         TRUE,
         FALSE
     }
 
-    /** Switches. */
     public enum Flag {
         DIR,
         REFRESH,
         RECURSIVE
     }
 
-    /** Why there is no such request. */
+    /** The reason why the form is invalid. */
     public enum Fault {
         ROOT,
         TTL,
         PREV_INDEX,
         REFRESH_WITHOUT_TTL,
-        /** v2 ignores other conditions beside {@code prevExist=false}: who sets both means something else. */
+        /** v2 ignores other conditions when {@code prevExist=false}, so combining them is a mistake. */
         CONDITIONS_IGNORED,
-        /** v2 compares nothing of directories. */
+        /** v2 does not support conditions on directories. */
         DIRECTORY_COMPARED
     }
 
-    /** What the form stands for. Immutable. */
+    /** The result of validating the form. Immutable. */
     public sealed interface Reading {
-        /** A request. */
         record Ready(Write write) implements Reading {}
 
-        /** No request. */
         record Wrong(Fault fault) implements Reading {}
     }
 
@@ -79,7 +71,7 @@ public record WriteForm(
         flags = Set.copyOf(flags);
     }
 
-    /** The request that this stands for. */
+    /** Validates the form and converts it to a write. */
     public Reading read() {
         if (key.isRoot() && method != Method.POST) {
             return new Reading.Wrong(Fault.ROOT);

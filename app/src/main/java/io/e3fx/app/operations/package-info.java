@@ -1,4 +1,4 @@
-/** Work on many keys: moving, copying, deleting and files, planned first and carried out as tasks. */
+/** Moving, copying and deleting many keys, and file drag and drop. Operations are planned first and run as tasks. */
 @NullMarked
 package io.e3fx.app.operations;
 

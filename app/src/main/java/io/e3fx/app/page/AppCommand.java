@@ -5,29 +5,27 @@ import io.e3fx.icons.Icon;
 import java.util.Optional;
 
 /**
- * A command of the menu. Commands of a {@link Tool} are constants of the tool.
+ * A menu command. A {@link Tool} declares its own commands as constants.
  *
- * @param name the name of its text, without the {@code menu.} before it
- * @param icon its glyph
- * @param shortcut the keys that run it
- * @param place its place in the menu
+ * @param name the bundle key of its label, without the {@code menu.} prefix
+ * @param place where it appears in the menu
  * @param isToggle whether menus show it as a check item, with the state from {@link CommandTable#toggle}
  */
 public record AppCommand(String name, Optional<Icon> icon, Optional<String> shortcut, Place place, boolean isToggle) {
 
     /** The place of a command in the menu. */
     public enum Place {
-        /** The menu itself names the command; possible without a cluster. */
+        /** Placed explicitly by the menu. Available without a cluster. */
         WINDOW,
-        /** The menu itself names the command; possible while a cluster is shown, like all that follow. */
+        /** Placed explicitly by the menu. Like all the following places, requires an open cluster. */
         PAGE,
         /** With the pages of the navigation rail. */
         RAIL,
-        /** At the top of the menu for edits. */
+        /** At the top of the Edit menu. */
         EDIT,
-        /** With the searches; in the menu of the tree, too. */
+        /** With the search commands, and in the tree's context menu. */
         FIND,
-        /** With the work on the cluster. */
+        /** In the Cluster menu. */
         CLUSTER,
         /** With import and export, in the File menu. */
         KEYS,
@@ -135,17 +133,14 @@ public record AppCommand(String name, Optional<Icon> icon, Optional<String> shor
     public static final AppCommand SHORTCUTS = new AppCommand("shortcuts", Icon.BOOK, "F1", Place.WINDOW);
     public static final AppCommand ABOUT = new AppCommand("about", Icon.INFO, Place.WINDOW);
 
-    /** A command with a glyph and keys. */
     public AppCommand(String name, Icon icon, String shortcut, Place place) {
         this(name, Optional.of(icon), Optional.of(shortcut), place);
     }
 
-    /** A command with a glyph. */
     public AppCommand(String name, Icon icon, Place place) {
         this(name, Optional.of(icon), Optional.empty(), place);
     }
 
-    /** A command that only the menu has. */
     public AppCommand(String name, Place place) {
         this(name, Optional.empty(), Optional.empty(), place);
     }
@@ -160,12 +155,12 @@ public record AppCommand(String name, Optional<Icon> icon, Optional<String> shor
         return new AppCommand(name, icon, shortcut, place, true);
     }
 
-    /** The name of its text. */
+    /** The bundle key of the label. */
     public String text() {
         return "menu." + name;
     }
 
-    /** Whether it is possible only while a cluster is shown. */
+    /** Whether the command is available only while a cluster is shown. */
     public boolean needsCluster() {
         return place != Place.WINDOW;
     }

@@ -12,7 +12,7 @@ import javafx.beans.property.ReadOnlyBooleanProperty;
 import javafx.beans.property.SimpleBooleanProperty;
 import javafx.beans.value.ObservableValue;
 
-/** What each command does at one place: the window, or a cluster's page. Confined to the FX thread. */
+/** Maps commands to actions for one scope: the window, or a cluster's page. Confined to the FX thread. */
 public final class CommandTable {
 
     private final Map<AppCommand, Runnable> actions = new HashMap<>();
@@ -21,7 +21,7 @@ public final class CommandTable {
     private final List<Supplier<List<PaletteAction>>> offers = new ArrayList<>();
     private Predicate<AppCommand> isPermitted = _ -> true;
 
-    /** Runs only the commands that pass this check, which tells the user about the others. */
+    /** Sets a check that a command must pass before it runs. The check itself reports rejections to the user. */
     public void guard(Predicate<AppCommand> check) {
         isPermitted = check;
     }
@@ -34,7 +34,7 @@ public final class CommandTable {
         return this;
     }
 
-    /** Runs the command's action; false when it has none here. */
+    /** Runs the command's action. Returns false if this table has no action for it. */
     public boolean run(AppCommand command) {
         Runnable action = actions.get(command);
         if (action == null) {

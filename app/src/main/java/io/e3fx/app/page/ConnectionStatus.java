@@ -9,18 +9,16 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * Whether the page follows the cluster. Immutable.
+ * Whether the page is connected to the cluster and up to date. Immutable.
  *
- * @param state whether the page follows the cluster
- * @param endpoint the member that is, or was, read from
- * @param etcdIndex the newest change that is shown
- * @param since the beginning of a break; absent while there is none
- * @param problem the reason of the break
+ * @param endpoint the member that is, or was last, read from
+ * @param etcdIndex the newest revision that is shown
+ * @param since when the current outage began; empty if there is none
+ * @param problem the cause of the outage
  */
 public record ConnectionStatus(
         State state, Optional<Endpoint> endpoint, long etcdIndex, Optional<Instant> since, Optional<Problem> problem) {
 
-    /** Whether the page follows the cluster. */
     public enum State {
         CONNECTING,
         /** Connected, but missed changes are still arriving or being reloaded. */
@@ -32,7 +30,7 @@ public record ConnectionStatus(
         STALE
     }
 
-    /** The status before the first answer. */
+    /** The status before the first response. */
     public static final ConnectionStatus CONNECTING =
             new ConnectionStatus(State.CONNECTING, Optional.empty(), 0, Optional.empty(), Optional.empty());
 
@@ -41,7 +39,7 @@ public record ConnectionStatus(
         return state != State.CONNECTING && state != State.STALE;
     }
 
-    /** How far the cluster went back, if that has ended the connection. */
+    /** The revision rollback that ended the connection, if any. */
     public Optional<Rollback> rollback() {
         return problem.map(why -> why instanceof Problem.RolledBack(Rollback rollback) ? rollback : null);
     }
@@ -51,7 +49,7 @@ public record ConnectionStatus(
         return problem.filter(Problem.NoQuorum.class::isInstance).isPresent();
     }
 
-    /** Whether another cluster answers where this one was. */
+    /** Whether a different cluster now responds at the same endpoints. */
     public boolean isOfOtherCluster() {
         return problem.filter(Problem.OtherCluster.class::isInstance).isPresent();
     }
@@ -61,7 +59,7 @@ public record ConnectionStatus(
         return problem.filter(Problem::mayNeedLogin).isPresent();
     }
 
-    /** The status of a page with this watch, and with a key tree of this freshness. */
+    /** Combines this watch status with the freshness of the key tree. */
     public ConnectionStatus with(Freshness tree) {
         State shown = switch (tree) {
             case CURRENT -> State.LIVE;

@@ -12,11 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import javafx.beans.value.ObservableValue;
 
-/**
- * Puts keys, values and requests for them on the clipboard.
- *
- * @param page the page with the keys
- */
+/** Copies keys, values and equivalent command lines to the clipboard. */
 public record CopyCommands(Page page) {
 
     /** The commands that copy a command line for one program. */
@@ -43,7 +39,6 @@ public record CopyCommands(Page page) {
                 .toList();
     }
 
-    /** Registers the commands. */
     public void register(CommandTable table) {
         table.on(AppCommand.COPY_PATH, this::copyPath).on(AppCommand.COPY_VALUE, this::copyValue);
         ObservableValue<Optional<KeyNode>> shown =
@@ -83,7 +78,7 @@ public record CopyCommands(Page page) {
                 .ifPresent(this::copyValue);
     }
 
-    /** Puts a value on the clipboard; bytes that are no text as base64, since others would get something else. */
+    /** Copies a value to the clipboard. Binary data is copied as base64, because it would be corrupted as text. */
     public void copyValue(Bytes value) {
         if (!value.isText()) {
             copy(ByteSpelling.BASE64.spell(value), "copied.value.base64");
@@ -92,7 +87,7 @@ public record CopyCommands(Page page) {
         }
     }
 
-    /** Puts the request that reads the chosen key or directory on the clipboard. */
+    /** Copies the command line that reads the selected key or directory. */
     private void copyRequest(Program program) {
         ShownCluster cluster = page.cluster();
         cluster.keys()
@@ -105,7 +100,7 @@ public record CopyCommands(Page page) {
                         program));
     }
 
-    /** Puts the request for a change on the clipboard, as a line for this program. */
+    /** Copies the command line that performs the write with the given program. */
     public void copyAs(Write write, Program program) {
         copyAs(requests().of(write), program);
     }

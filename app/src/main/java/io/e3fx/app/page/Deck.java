@@ -17,7 +17,7 @@ final class Deck {
     private final Map<String, Node> contents = new LinkedHashMap<>();
     private String shown = "";
 
-    /** Puts its buttons into the bar, and passes the node of the selected one to the consumer. */
+    /** Creates a deck that adds its buttons to {@code bar} and passes the selected node to {@code show}. */
     Deck(Pane bar, Consumer<Node> show) {
         this.bar = bar;
         group.selectedToggleProperty().subscribe(selected -> {
@@ -28,7 +28,7 @@ final class Deck {
         });
     }
 
-    /** The first one that is added is shown. */
+    /** Adds a button and its node. The first node added is shown. */
     void add(String id, ToggleButton button, Node content) {
         button.setUserData(id);
         button.setMnemonicParsing(false);
@@ -55,7 +55,7 @@ final class Deck {
         }
     }
 
-    /** The ID of what is shown; empty while nothing was added. */
+    /** The ID of the shown node; empty until one is added. */
     String shown() {
         return shown;
     }

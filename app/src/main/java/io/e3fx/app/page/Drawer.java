@@ -28,7 +28,7 @@ public final class Drawer extends BorderPane {
 
     private static final double LEAST_HEIGHT = 120;
 
-    /** The main area's largest share where there is no room for both. */
+    /** The main area's largest share of the height when both minimum heights do not fit. */
     private static final double MOST_SHARE_ABOVE = 0.6;
 
     private static final double MOST_SHARE = 0.3;
@@ -43,16 +43,16 @@ public final class Drawer extends BorderPane {
     private Optional<Pane> last = Optional.empty();
     private double divider;
 
-    /** How high a person wants the pane that is open; it is lower while there is no room. */
+    /** The user's preferred height for the open pane. The pane is shorter while space is lacking. */
     private double wantedHeight;
 
     private double grabbedDivider;
 
     /**
-     * Creates it without panes.
+     * Creates an empty drawer.
      *
      * @param above the main area
-     * @param divider which share of the height the main area has while a pane is open
+     * @param divider the main area's share of the height while a pane is open
      */
     Drawer(Region above, double divider, Texts texts) {
         this.divider = divider;
@@ -85,11 +85,10 @@ public final class Drawer extends BorderPane {
     }
 
     /**
-     * Adds a pane behind those that are there.
+     * Appends a pane.
      *
-     * @param id names it for {@link #open}; its button has the ID {@code tool-ID}
-     * @param title what its button says
-     * @return the text of its button, which may change: a number of things that wait, say
+     * @param id identifies the pane for {@link #open}; its button has the ID {@code tool-ID}
+     * @return the button's text, which the caller may update, for example with a count
      */
     StringProperty add(String id, String title, Icon icon, Node content) {
         ToggleButton button = new ToggleButton(title, new IconView(icon));
@@ -113,7 +112,7 @@ public final class Drawer extends BorderPane {
         focus(pane);
     }
 
-    /** Puts the focus into the pane that is open, or opens the last one that was. */
+    /** Focuses the open pane, or reopens the last one. */
     public void focusPane() {
         open.or(() -> last).or(() -> panes.values().stream().findFirst()).ifPresent(pane -> {
             show(pane);
@@ -142,7 +141,7 @@ public final class Drawer extends BorderPane {
         showButtons();
     }
 
-    /** Which share of the height the main area has, or had while a pane was open. */
+    /** The main area's share of the height while a pane is open. Remembered when the drawer closes. */
     public double divider() {
         return open.isPresent() ? position() : divider;
     }
@@ -151,14 +150,14 @@ public final class Drawer extends BorderPane {
         return open.isPresent() ? split.getDividerPositions()[0] : 1;
     }
 
-    /** What comes and goes above or below takes its room from the main area alone. */
+    /** Keeps the open pane's height when the total height changes; only the main area is resized. */
     private void keepHeight(double height) {
         if (open.isPresent() && height > 0) {
             if (wantedHeight == 0) {
-                // It was opened before the page had a size.
+                // The pane was opened before the page had a size.
                 wantedHeight = (1 - divider) * height;
             }
-            // The first layout shares the change between both.
+            // Lay out first, because the first pass spreads the change over both areas.
             split.layout();
             split.setDividerPositions(1 - wantedHeight / height);
         }
@@ -175,8 +174,8 @@ public final class Drawer extends BorderPane {
     private void show(Pane pane) {
         if (open.isEmpty()) {
             split.getItems().add(shown);
-            // Still empty: the first layout gives it its least height, which moves the divider.
-            // A layout without a size would push the dividers of the main area to their limits.
+            // Lay out the empty pane first, because that pass applies its minimum height and moves the divider. Skip
+            // this without a size, which would push the main area's dividers to their limits.
             split.applyCss();
             if (split.getHeight() > 0) {
                 split.layout();
@@ -196,9 +195,9 @@ public final class Drawer extends BorderPane {
         Nodes.show(collapse, open.isPresent());
     }
 
-    /** Focuses the first control that takes the focus. */
+    /** Focuses the first focusable control. */
     private static void focus(Pane pane) {
-        // What is in a scroll or split pane is only there with its style.
+        // A scroll or split pane attaches its content only after CSS has been applied.
         pane.content().applyCss();
         firstFocusable(pane.content()).ifPresent(Node::requestFocus);
     }

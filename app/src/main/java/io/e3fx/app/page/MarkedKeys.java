@@ -10,10 +10,12 @@ import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.beans.value.ObservableValue;
 
-/** Keys and directories of one cluster that a person has marked, for one purpose. Confined to the FX thread. */
+/**
+ * A list of keys and directories that the user has marked in one cluster, such as bookmarks. Confined to the FX thread.
+ */
 public final class MarkedKeys {
 
-    /** A person would have to search in a longer list. */
+    /** A longer list would be hard to scan. */
     public static final int MOST = 100;
 
     private final ReadOnlyObjectWrapper<List<Key>> paths = new ReadOnlyObjectWrapper<>(List.of());
@@ -24,7 +26,7 @@ public final class MarkedKeys {
         return paths.getReadOnlyProperty();
     }
 
-    /** Restores the marks of an earlier run, and tells the listener each change from then on. */
+    /** Restores the marks of an earlier run, and notifies the listener of each later change. */
     public void open(List<Key> before, Consumer<? super List<Key>> listener) {
         remember = listener;
         List<Key> early = paths.get();
@@ -52,7 +54,7 @@ public final class MarkedKeys {
         return true;
     }
 
-    /** Whether the selected key is marked, as either changes. */
+    /** Whether the selected key is marked. Tracks both the selection and the marks. */
     public ObservableValue<Boolean> isMarked(ObservableValue<Optional<Key>> selected) {
         return selected.flatMap(
                 key -> paths.map(all -> key.filter(all::contains).isPresent()));

@@ -1,10 +1,10 @@
 package io.e3fx.app.page;
 
 /**
- * News of a cluster that nobody has asked for.
+ * A notification about a cluster.
  *
- * @param sentence the news
- * @param open shows more, on the page of the cluster, which comes to the front first
+ * @param sentence the message
+ * @param open shows the details, after the cluster's page has been brought to the front
  * @param seen runs when the user has opened or closed the notice
  */
 public record Notice(String sentence, Runnable open, Runnable seen) {}

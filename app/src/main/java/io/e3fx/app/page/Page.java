@@ -1,12 +1,10 @@
 package io.e3fx.app.page;
 
 /**
- * The page of one cluster, as its parts see it.
+ * The parts of a cluster's page that its tools can use.
  *
- * @param cluster the shown cluster
- * @param safeguard is asked before changes
- * @param context what every page needs
- * @param host the window around it
+ * @param safeguard must be consulted before changes
+ * @param host the enclosing window
  */
 public record Page(ShownCluster cluster, Safeguard safeguard, PageContext context, PageHost host) {
 

@@ -10,14 +10,13 @@ import io.e3fx.launcher.client.Environment;
 import io.e3fx.launcher.client.Scheduler;
 
 /**
- * What every page needs. Immutable.
+ * The services that every page needs. Immutable.
  *
- * @param background runs work that may wait
- * @param texts the texts in the user's language
+ * @param background runs blocking work
  * @param sentences describes problems
  * @param environment the time, threads and network
- * @param drafts the edits that are not saved
- * @param choices how values are shown
+ * @param drafts the unsaved edits
+ * @param choices the display options for values
  */
 public record PageContext(
         Background background,
@@ -27,7 +26,7 @@ public record PageContext(
         Drafts drafts,
         ValueChoices choices) {
 
-    /** The same with a {@linkplain Texts#variant variant} of the texts. */
+    /** Returns a copy that uses a {@linkplain Texts#variant variant} of the texts. */
     public PageContext variant(String name) {
         Texts variant = texts.variant(name);
         return new PageContext(background, variant, new ProblemTexts(variant::get), environment, drafts, choices);
@@ -37,7 +36,7 @@ public record PageContext(
         return environment.scheduler();
     }
 
-    /** The part that views of values need. */
+    /** The subset that value views need. */
     public ValueContext values() {
         return new ValueContext(texts, background, choices);
     }

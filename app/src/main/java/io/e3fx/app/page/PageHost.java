@@ -5,13 +5,13 @@ import java.util.List;
 import java.util.Optional;
 import javafx.stage.Window;
 
-/** What a page asks of the window that it is in. Confined to the FX thread. */
+/** The services that the window provides to its pages. Confined to the FX thread. */
 public interface PageHost {
 
-    /** Shows a sentence for a few seconds. */
+    /** Shows a message for a few seconds. */
     void toast(String sentence);
 
-    /** Shows a sentence with a button, for a while longer. */
+    /** Shows a message with a button, for longer than a plain toast. */
     void offer(String sentence, String action, Runnable run);
 
     /** Shows a warning until the user closes it. */
@@ -20,22 +20,22 @@ public interface PageHost {
     /** Shows a warning with a button. */
     void warn(String sentence, String action, Runnable run);
 
-    /** Shows the cluster's notice as a line in the window, until the user has seen it; without a notice the line goes. */
+    /** Shows the cluster's notice in the window until the user dismisses it. An empty value removes the notice. */
     void notice(ShownCluster cluster, Optional<Notice> notice);
 
-    /** Puts a text on the clipboard and says so. */
+    /** Copies text to the clipboard and notifies the user. */
     void copy(String text, String what);
 
-    /** Shows the cluster of the page as another user in a tab of its own. */
+    /** Opens the page's cluster as another user, in a separate tab. */
     void open(ClusterAccess access);
 
-    /** Shows the cluster of the page anew in the same tab, as the user who has just signed in, and runs a command there. */
+    /** Reopens the page's cluster in the same tab as the user who has just signed in, then runs the command. */
     void showAgain(ClusterAccess access, AppCommand then);
 
     /** All clusters that are open, in the order of their tabs. */
     List<ShownCluster> clusters();
 
-    /** What the tab of this cluster says. */
+    /** The title of the cluster's tab. */
     String title(ShownCluster cluster);
 
     /** The window that dialogs belong to. */

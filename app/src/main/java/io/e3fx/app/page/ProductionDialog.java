@@ -10,7 +10,7 @@ import javafx.scene.control.Label;
 import javafx.scene.control.TextField;
 import javafx.stage.Window;
 
-/** Asks for a typed word before many keys of a production cluster change. */
+/** Makes the user type a confirmation word before a bulk change to a production cluster. */
 final class ProductionDialog extends RequestDialog {
 
     private final TextField word = new TextField();
@@ -18,9 +18,9 @@ final class ProductionDialog extends RequestDialog {
     private final Runnable change;
 
     /**
-     * Creates it; the change runs when the word is right.
+     * Creates the dialog, which runs the change once the correct word is entered.
      *
-     * @param what the change in words
+     * @param what a description of the change
      */
     ProductionDialog(Window owner, String address, String what, Texts texts, Runnable change) {
         super(owner, Icon.WARNING, texts.get("production.title"), texts.get("production.action"), texts.get("cancel"));

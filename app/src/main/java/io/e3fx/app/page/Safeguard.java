@@ -21,8 +21,8 @@ import javafx.scene.layout.VBox;
 import javafx.util.Subscription;
 
 /**
- * Marks the page of a read-only or a production cluster, and asks before grave changes. The client refuses writes by itself;
- * this class only says so early. Confined to the FX thread.
+ * Marks the page of a read-only or production cluster, and confirms dangerous changes. The client enforces read-only
+ * mode; this class only warns early. Confined to the FX thread.
  */
 public final class Safeguard {
 
@@ -42,7 +42,7 @@ public final class Safeguard {
     private final ReadOnlyBooleanWrapper isProduction = new ReadOnlyBooleanWrapper();
     private final ReadOnlyBooleanWrapper areKeysReadOnly = new ReadOnlyBooleanWrapper();
 
-    /** Creates it; {@link #follow} finds out more once the cluster answers. */
+    /** Creates the safeguard; {@link #follow} updates it once the cluster responds. */
     public Safeguard(ShownCluster cluster, PageContext context, PageHost host) {
         this.writeRule = cluster.session().writeRule();
         this.address = cluster.session().access().endpoints().getFirst().authority()
@@ -105,7 +105,6 @@ public final class Safeguard {
                 }));
     }
 
-    /** Marks the page as that of a production cluster, or not. */
     public void setProduction(boolean isMarked) {
         isProduction.set(isMarked);
         Nodes.show(production, isMarked);
@@ -117,7 +116,7 @@ public final class Safeguard {
                 writeRule.allowsWrites() && cluster.kubernetesGuard().state() != KubernetesGuard.State.GUARDING);
     }
 
-    /** Whether the cluster may be changed in a way that changes no key; if not, the user sees a warning. */
+    /** Whether operations that change no keys are allowed; if not, the user sees a warning. */
     public boolean mayMaintain() {
         return allowsOrWarns(writeRule.allowsWrites());
     }
@@ -138,9 +137,9 @@ public final class Safeguard {
     }
 
     /**
-     * Runs a change of many keys; on a production cluster only after the user has typed a word.
+     * Runs a bulk change. On a production cluster, the user must first type a confirmation word.
      *
-     * @param what the change in words
+     * @param what a description of the change
      */
     public void sure(String what, Runnable change) {
         if (isProduction.get()) {
@@ -150,7 +149,7 @@ public final class Safeguard {
         }
     }
 
-    /** Runs a change of the TTL of these keys; if it may detach any of them from a lease, only after a confirmation. */
+    /** Runs a TTL change, asking for confirmation first if it may detach any of the keys from a lease. */
     public void beforeDetaching(List<Key> paths, Runnable change) {
         if (cluster.session().leases().isEmpty()) {
             change.run();
@@ -186,7 +185,7 @@ public final class Safeguard {
                 .show();
     }
 
-    /** The guard's banner waits until the connection allows changes. */
+    /** Updates the banners. The read-only banner takes precedence over the Kubernetes guard's. */
     private void show() {
         isReadOnly.set(!writeRule.allowsWrites());
         marks.getChildren().removeAll(readOnly, kubernetes);

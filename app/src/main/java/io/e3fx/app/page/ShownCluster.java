@@ -17,7 +17,6 @@ import javafx.beans.property.ReadOnlyObjectProperty;
 /** One cluster in the window. Confined to the FX thread. */
 public interface ShownCluster {
 
-    /** The connection. */
     KeyspaceSession session();
 
     /** Reads and writes keys, and keeps a journal of the writes for undo. */
@@ -29,22 +28,20 @@ public interface ShownCluster {
     /** The state of the {@link #kubernetesGuard}. */
     ReadOnlyObjectProperty<KubernetesGuard.State> guardStateProperty();
 
-    /** The key tree. */
     KeyTreeViewModel keys();
 
-    /** The chosen key. */
+    /** The editor of the selected key. */
     EditorViewModel editor();
 
-    /** Whether the page follows the cluster. */
     ReadOnlyObjectProperty<ConnectionStatus> statusProperty();
 
-    /** Hands the watch's updates to a listener while the cluster is shown, all since the last pulse at once. */
+    /** Adds a listener that receives watch updates in batches, at most once per pulse, while the cluster is open. */
     void onFeeds(Consumer<? super List<WatchUpdate>> listener);
 
     /** Whether this change of a key was made through this page. */
     boolean isOwn(Key key, long modRevision);
 
-    /** The member that the page reads from, or read from last; before that the first given endpoint. */
+    /** The member that the page last read from, or the first configured endpoint before any read. */
     default Endpoint endpoint() {
         return statusProperty()
                 .get()
@@ -52,7 +49,7 @@ public interface ShownCluster {
                 .orElse(session().access().endpoints().getFirst());
     }
 
-    /** Writes requests to {@link #endpoint} as lines for a shell. */
+    /** Formats requests to {@link #endpoint} as shell commands. */
     default RequestText requestText() {
         return RequestText.to(session().access(), endpoint());
     }
@@ -67,7 +64,7 @@ public interface ShownCluster {
         return keys().isDirectory(path);
     }
 
-    /** The directory that is chosen, or the one that holds the chosen key. */
+    /** The selected directory, or the parent of the selected key. */
     default Key chosenDirectory() {
         Key path = keys().selectedProperty().get().orElse(keys().top());
         return isDirectory(path) ? path : path.parent();

@@ -1,8 +1,8 @@
 package io.e3fx.app.page;
 
 /**
- * A part of a cluster's page, with commands and views. A package makes it for a {@link Page}, and it ends
- * with the page. Confined to the FX thread.
+ * A feature of a cluster's page, with its commands and views. It is created for a {@link Page} and closed with it.
+ * Confined to the FX thread.
  */
 public interface Tool extends AutoCloseable {
 

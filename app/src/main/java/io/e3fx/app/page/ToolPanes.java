@@ -41,16 +41,16 @@ public final class ToolPanes extends BorderPane {
     private final Deck sections;
 
     /**
-     * Creates the Keys page, which is shown, and the Cluster page.
+     * Creates the Keys page, which is shown first, and the Cluster page.
      *
-     * @param keys what the Keys page has above its drawer
-     * @param divider the share of the page's height that it has while the drawer is open
+     * @param keys the content of the Keys page above its drawer
+     * @param divider that content's share of the height while the drawer is open
      */
     public ToolPanes(Region keys, double divider, Texts texts) {
         this(keys, divider, true, texts);
     }
 
-    /** The same, optionally without the Cluster page. */
+    /** Creates the Keys page and, optionally, the Cluster page. */
     public ToolPanes(Region keys, double divider, boolean hasClusterPage, Texts texts) {
         getStyleClass().add("tool-panes");
         paletteGroup = texts.get("palette.page");
@@ -133,7 +133,7 @@ public final class ToolPanes extends BorderPane {
         banners.getChildren().add(banner);
     }
 
-    /** Shows a page, a section or a pane of the drawer. The focus moves to a pane's content, or to the button of the others. */
+    /** Shows a page, a section or a drawer pane. Focuses the content of a pane, or the button of a page or section. */
     public void open(String id) {
         if (pages.has(id)) {
             pages.show(id);
@@ -152,7 +152,7 @@ public final class ToolPanes extends BorderPane {
     public void showKeys() {
         if (!showsKeys()) {
             pages.show(KEYS);
-            // The content of a split pane is in the scene only once that has a skin.
+            // A split pane attaches its content only after CSS has created its skin.
             applyCss();
             if (getHeight() > 0) {
                 layout();
@@ -165,7 +165,7 @@ public final class ToolPanes extends BorderPane {
         return pages.shown().equals(KEYS);
     }
 
-    /** Shows the page and the section that the other one shows, where this has them. */
+    /** Selects the same page and section as {@code other}, if they exist here. */
     public void showSameAs(ToolPanes other) {
         sections.show(other.sections.shown());
         pages.show(other.pages.shown());
@@ -181,7 +181,7 @@ public final class ToolPanes extends BorderPane {
         return drawer;
     }
 
-    /** An action that opens it for each page, section and pane. */
+    /** Returns one action to open each page, section and pane. */
     public List<PaletteAction> paletteActions() {
         return List.copyOf(places);
     }
@@ -190,7 +190,7 @@ public final class ToolPanes extends BorderPane {
         places.add(new PaletteAction(paletteGroup, title, () -> open(id)));
     }
 
-    /** The order of the children is that of the Tab key. */
+    /** Adds the top node first, because the order of the children is the Tab order. */
     private static BorderPane stack(Node top, Node below) {
         BorderPane pane = new BorderPane();
         pane.setTop(top);

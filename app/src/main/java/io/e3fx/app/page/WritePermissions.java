@@ -14,8 +14,8 @@ import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.util.Subscription;
 
 /**
- * The commands that the user's roles rule out for the current selection. While the roles are unknown, none is. The cluster
- * checks each write anyway. Confined to the FX thread.
+ * The commands that the user's roles do not permit for the current selection. Nothing is denied while the roles are
+ * unknown, since the cluster checks each write anyway. Confined to the FX thread.
  */
 public final class WritePermissions {
 

@@ -1,4 +1,6 @@
-/** The page of one cluster, as features see it: its cluster, its status, and places for commands and panes. */
+/**
+ * The interface between a cluster's page and its features: the cluster, its status, and places for commands and panes.
+ */
 @NullMarked
 package io.e3fx.app.page;
 

@@ -28,12 +28,12 @@ import javafx.stage.Window;
 import javafx.util.Subscription;
 
 /**
- * Shows what will be sent to the tab's cluster, sends it when that is confirmed, and shows the answer. The request is
- * pasted as a line for curl, or is one that was sent before.
+ * Previews a request to the tab's cluster, sends it after confirmation, and shows the response. The request is a pasted
+ * curl command or a replay of an earlier one.
  */
 public final class RequestRunDialog {
 
-    /** An answer may have a mebibyte; a text area takes this much without a stall. */
+    /** A response can be 1 MiB; a text area handles this many characters without stalling. */
     private static final int MOST_SHOWN = 64 * 1024;
 
     private final Dialog<ButtonType> dialog;
@@ -52,10 +52,10 @@ public final class RequestRunDialog {
     private Subscription running = Subscription.EMPTY;
 
     /**
-     * A dialog for requests to one cluster.
+     * Creates the dialog.
      *
-     * @param run sends one and waits for the answer
-     * @param askBefore goes on when the request may be sent
+     * @param run sends a request and waits for the response
+     * @param askBefore runs its second argument once the request may be sent
      */
     public RequestRunDialog(
             Window owner,
@@ -85,7 +85,7 @@ public final class RequestRunDialog {
         dialog.setOnHidden(_ -> running.unsubscribe());
     }
 
-    /** Asks for a line for curl. */
+    /** Opens the dialog to enter a curl command. */
     public void showCurl() {
         line.setId("run-line");
         line.setWrapText(true);
@@ -101,7 +101,7 @@ public final class RequestRunDialog {
         line.requestFocus();
     }
 
-    /** Asks whether to send this again. */
+    /** Opens the dialog to replay a request. */
     public void showReplay(RawRequest again) {
         show("run.replay.title");
         prepare(again);

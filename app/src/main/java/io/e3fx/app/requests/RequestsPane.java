@@ -33,21 +33,21 @@ import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 
-/** The table of all that was sent, the newest on top, with what can be done with a line. */
+/** The table of sent requests, newest first, with actions to copy or replay one. */
 public final class RequestsPane extends BorderPane implements AutoCloseable {
 
-    /** What the pane asks of the page around it. */
+    /** The actions that the pane delegates to its page. */
     public interface Actions {
-        /** Writes requests for the member that was asked. */
+        /** Returns a formatter for the member that received the request. */
         RequestText text(LoggedRequest request);
 
-        /** Puts a text on the clipboard and says so. */
+        /** Copies text to the clipboard and notifies the user. */
         void copy(String text, String what);
 
-        /** Sends a request again, after asking if it writes. */
+        /** Sends a request again, after a confirmation. */
         void replay(RawRequest request);
 
-        /** Asks for a line for curl, and runs it. */
+        /** Prompts for a curl command and runs it. */
         void runCurl();
     }
 
@@ -61,7 +61,7 @@ public final class RequestsPane extends BorderPane implements AutoCloseable {
     private final CustomTextField filter = new CustomTextField();
     private final Subscriptions subscriptions = new Subscriptions();
 
-    /** Shows the model while it is in a window. */
+    /** Creates the pane, which updates only while it is in a scene. */
     public RequestsPane(RequestsViewModel model, Texts texts, Actions actions) {
         this.model = model;
         this.texts = texts;
@@ -190,7 +190,7 @@ public final class RequestsPane extends BorderPane implements AutoCloseable {
         return Optional.ofNullable(table.getSelectionModel().getSelectedItem());
     }
 
-    /** The choice stays with its request while others come on top. */
+    /** Keeps the same request selected while new ones are added above it. */
     private void show(List<LoggedRequest> requests) {
         Optional<LoggedRequest> before = chosen();
         table.getItems().setAll(requests);

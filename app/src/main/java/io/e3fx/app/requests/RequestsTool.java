@@ -14,13 +14,12 @@ import io.e3fx.icons.Icon;
 import io.e3fx.launcher.client.http.RawRequest;
 import java.util.List;
 
-/** The pane of requests below a cluster's page, and the dialog that sends one. */
+/** The Requests pane of a cluster's page, and the dialog that sends a request. */
 public final class RequestsTool implements RequestsPane.Actions, Tool {
 
-    /** Asks for a curl line, and sends its request. */
+    /** Prompts for a curl command and sends its request. */
     public static final AppCommand RUN = new AppCommand("runCurl", Icon.TERMINAL, AppCommand.Place.CLUSTER);
 
-    /** What the menu has of it. */
     public static final List<AppCommand> COMMANDS = List.of(RUN);
 
     private final Page page;
@@ -29,10 +28,10 @@ public final class RequestsTool implements RequestsPane.Actions, Tool {
     private final RequestsPane pane;
 
     /**
-     * For the cluster of this page.
+     * Creates the tool.
      *
-     * @param requests what was sent
-     * @param keys remember what a request changes
+     * @param requests the request log
+     * @param keys records what a request changes in the journal
      */
     public RequestsTool(Page page, RequestsViewModel requests, JournaledKeys keys, RawRequests sender) {
         this.page = page;
@@ -72,7 +71,7 @@ public final class RequestsTool implements RequestsPane.Actions, Tool {
         pane.close();
     }
 
-    /** What such a request changes is not known here, so each that is no read counts as a change of many keys. */
+    /** The effect of a raw request is unknown, so anything but a read is treated as a bulk change. */
     private void askBefore(RawRequest request, Runnable send) {
         if (request.isRead()) {
             send.run();

@@ -14,7 +14,7 @@ import javafx.beans.property.SimpleBooleanProperty;
 import javafx.beans.property.SimpleStringProperty;
 import javafx.beans.property.StringProperty;
 
-/** The newest requests, filtered, and held still while somebody reads. Confined to the FX thread. */
+/** The most recent requests, which the user can filter and pause. Confined to the FX thread. */
 public final class RequestsViewModel {
 
     private final Function<Endpoint, String> memberName;
@@ -26,9 +26,9 @@ public final class RequestsViewModel {
     private final ReadOnlyObjectWrapper<List<LoggedRequest>> shown = new ReadOnlyObjectWrapper<>(List.of());
 
     /**
-     * Nothing was sent yet.
+     * Creates an empty log.
      *
-     * @param memberName what a member is called
+     * @param memberName maps an endpoint to its member's name
      */
     public RequestsViewModel(Function<Endpoint, String> memberName) {
         this.memberName = memberName;
@@ -38,37 +38,37 @@ public final class RequestsViewModel {
         watched.subscribe(_ -> show());
     }
 
-    /** What is shown, the newest first. */
+    /** The requests that pass the filter, newest first. */
     public ReadOnlyObjectProperty<List<LoggedRequest>> shownProperty() {
         return shown.getReadOnlyProperty();
     }
 
-    /** Shows only what has this in its method, path, body, status, problem or member. */
+    /** The text to match in a request's method, path, body, status, problem or member. */
     public StringProperty filterProperty() {
         return filter;
     }
 
-    /** Whether the questions to the members, many a second, are shown too. */
+    /** Whether to include member polls, of which there are many per second. */
     public BooleanProperty showsPollsProperty() {
         return showsPolls;
     }
 
-    /** Whether what is shown stays as it is; what is sent meanwhile is shown afterwards. */
+    /** Whether the list is frozen. Requests sent in the meantime appear on resume. */
     public BooleanProperty pausedProperty() {
         return paused;
     }
 
-    /** Whether somebody looks: while nobody does, nothing is filtered and sorted. */
+    /** Whether the pane is visible. Filtering and sorting are skipped while it is not. */
     public BooleanProperty watchedProperty() {
         return watched;
     }
 
-    /** What the member is called that was asked. */
+    /** The name of the member that received the request. */
     public String member(LoggedRequest request) {
         return memberName.apply(request.endpoint());
     }
 
-    /** Takes what was sent. */
+    /** Adds requests to the log. */
     public void accept(List<LoggedRequest> requests) {
         ring.addAll(requests);
         boolean isVisible =
@@ -78,7 +78,6 @@ public final class RequestsViewModel {
         }
     }
 
-    /** Forgets all. */
     public void clear() {
         ring.clear();
         shown.set(List.of());

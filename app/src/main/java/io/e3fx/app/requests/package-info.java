@@ -1,4 +1,4 @@
-/** All that the app sends to a cluster, to be looked at, copied and sent again; and lines for curl that are run. */
+/** The log of requests that the app sends to a cluster, with copy and replay, and a runner for curl commands. */
 @NullMarked
 package io.e3fx.app.requests;
 

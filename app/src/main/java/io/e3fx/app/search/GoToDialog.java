@@ -25,7 +25,7 @@ import javafx.scene.input.KeyEvent;
 /** Asks for the path of a key or directory, and completes it with names from the cluster. */
 public final class GoToDialog extends RequestDialog {
 
-    /** Names are looked for when nothing was typed for so long. */
+    /** The debounce delay before completions are looked up. */
     private static final Duration QUIET = Duration.ofMillis(60);
 
     private final TextField path = new TextField();
@@ -37,11 +37,10 @@ public final class GoToDialog extends RequestDialog {
     private final String top;
 
     /**
-     * Asks.
+     * Creates the dialog.
      *
-     * @param bookmarks are listed until something is typed
-     * @param keys of the cluster
-     * @param open is handed what was typed or chosen
+     * @param bookmarks listed until the user types something
+     * @param open receives the typed or selected path
      */
     public GoToDialog(Page page, MarkedKeys bookmarks, KeyAccess keys, Consumer<String> open) {
         super(
@@ -84,7 +83,7 @@ public final class GoToDialog extends RequestDialog {
         return path;
     }
 
-    /** Goes to the name that is chosen, or to what is typed. */
+    /** Opens the selected completion, or else the typed path. */
     @Override
     protected void send() {
         String chosen = names.getSelectionModel().getSelectedItem();
@@ -109,7 +108,7 @@ public final class GoToDialog extends RequestDialog {
         names.getItems().setAll(found);
     }
 
-    /** The arrows choose a name while one types; Tab takes it, or the first one, into the field. */
+    /** The arrow keys select a completion. Tab copies the selected or first completion into the field. */
     private void pressed(KeyEvent press) {
         if (press.getCode() == KeyCode.DOWN) {
             step(1);
@@ -150,7 +149,7 @@ public final class GoToDialog extends RequestDialog {
         }
     }
 
-    /** A name; bookmarks have their star. */
+    /** Shows a path, with a star if it is bookmarked. */
     private final class NameCell extends ListCell<String> {
         @Override
         protected void updateItem(String name, boolean isEmpty) {

@@ -7,21 +7,21 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * A key or directory that was found. Immutable.
+ * A key or directory that matched a search. Immutable.
  *
- * @param excerpt the part of its value that was looked for, in one line; empty when the value was not read
- * @param expiration when the cluster removes it, as far as that was asked for
- * @param lease the ID of its v3 lease; 0: none
+ * @param excerpt the matching part of the value on one line; empty if the value was not read
+ * @param expiration the expiration time, if the search read it
+ * @param lease the ID of the v3 lease, or 0 for none
  */
 public record Hit(
         Key key, boolean isDirectory, String excerpt, Optional<Instant> expiration, long lease, long modRevision) {
 
-    /** The same with its new time; absent when it has none any more. */
+    /** Returns the hit with its updated expiration; absent if the key was removed or no longer expires. */
     Optional<Hit> after(Event change) {
         return change.action().isRemoval() ? Optional.empty() : after(change.node());
     }
 
-    /** The same for a version that was read. */
+    /** Returns the hit with the node's expiration; absent if the key no longer expires. */
     Optional<Hit> after(KeyNode now) {
         Optional<Instant> end = now.expiration().or(() -> expiration.filter(_ -> now.lease() == lease));
         return now.expires()
@@ -33,7 +33,7 @@ public record Hit(
         return new Hit(key, isDirectory, excerpt, end, lease, modRevision);
     }
 
-    /** Whether it has a lease whose TTL was not read. */
+    /** Whether the key has a lease whose TTL has not been read. */
     boolean hasUnknownTtl() {
         return lease != 0 && expiration.isEmpty();
     }

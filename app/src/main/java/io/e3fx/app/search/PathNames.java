@@ -18,16 +18,16 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/** The names in a cluster that begin as a person types them. Immutable. */
+/** Completes typed paths with the names of a cluster's keys. Immutable. */
 public final class PathNames {
 
-    /** Who wants to see more of them types on. */
+    /** The maximum number of completions. The user can narrow them down by typing more. */
     static final int MOST = 50;
 
-    /** How many entries {@link #matching} reads of a directory that is not loaded. */
+    /** The most entries that {@link #matching} reads from a directory that is not loaded. */
     static final int MAX_LISTED = 2_000;
 
-    /** How many loaded entries {@link #matching} looks at. */
+    /** The most loaded entries that {@link #matching} scans. */
     private static final int MAX_SCANNED = 200_000;
 
     private final KeyTree known;
@@ -35,9 +35,9 @@ public final class PathNames {
     private final ClusterAccess connection;
 
     /**
-     * Names of a cluster.
+     * Creates a completer.
      *
-     * @param known directories that need not be asked for
+     * @param known the loaded directories, which need no request
      */
     public PathNames(KeyTree known, KeyAccess keys, ClusterAccess connection) {
         this.known = known;
@@ -45,7 +45,9 @@ public final class PathNames {
         this.connection = connection;
     }
 
-    /** Whole names, {@link #MOST} at most; those of directories end with what separates names. Waits for the answer. */
+    /**
+     * Returns at most {@link #MOST} full paths that start with the text. Directories end with the separator. Blocks.
+     */
     List<String> beginning(String typed) {
         return beginning(typed, Integer.MAX_VALUE);
     }
@@ -112,7 +114,7 @@ public final class PathNames {
                 var _ = keys.list(directory, found);
             }
         } catch (EnoughException _) {
-            // Nobody wants to see more.
+            // The limit was reached.
         }
         return found.names.stream().sorted().toList();
     }

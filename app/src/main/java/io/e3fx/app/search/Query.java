@@ -13,16 +13,16 @@ import java.util.function.Function;
 import java.util.regex.Matcher;
 
 /**
- * What is looked for in a cluster: all of it must hold. Immutable.
+ * The criteria of a cluster search, all of which must match. Immutable.
  *
- * @param words what a name or value has; absent: any
- * @param place where the words are looked for
- * @param separator what separates the names in keys
- * @param filter what else holds
+ * @param words the pattern for names or values; absent to match any
+ * @param place whether names, values or both are searched
+ * @param separator the path separator in keys
+ * @param filter additional criteria
  */
 record Query(Optional<TimedPattern> words, Place place, char separator, Filter filter) {
 
-    /** Where words are looked for. */
+    /** The parts of a key that the pattern is matched against. */
     enum Place {
         NAMES_AND_VALUES,
         NAMES,
@@ -30,18 +30,18 @@ record Query(Optional<TimedPattern> words, Place place, char separator, Filter f
     }
 
     /**
-     * What holds for a key besides its words. Immutable.
+     * Criteria other than the pattern. Immutable.
      *
-     * @param mostLeft how long it has left at most; absent: it may stay for ever
-     * @param leastBytes how large its value is at least; 0 also for directories
-     * @param changedAfter it was changed later than at this index; 0: whenever
+     * @param mostLeft the maximum remaining TTL; absent to include keys without a TTL
+     * @param leastBytes the minimum value size; 0 also matches directories
+     * @param changedAfter matches only keys modified after this revision; 0 matches all
      */
     record Filter(Optional<Duration> mostLeft, long leastBytes, long changedAfter) {
-        /** Holds for all. */
+        /** Matches everything. */
         static final Filter NONE = new Filter(Optional.empty(), 0, 0);
     }
 
-    /** The words took too long on a name or value. */
+    /** Matching the pattern against a name or value timed out. */
     static final class TooSlowException extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
@@ -57,7 +57,7 @@ record Query(Optional<TimedPattern> words, Place place, char separator, Filter f
         }
     }
 
-    /** So much of a value stands before the words in it, when its line is long. */
+    /** The maximum context before the match in an excerpt. */
     private static final int CHARACTERS_BEFORE = 30;
 
     /** Whether values have to be read. Since etcd 3.7, a listing without them also lacks the leases. */
@@ -65,15 +65,15 @@ record Query(Optional<TimedPattern> words, Place place, char separator, Filter f
         return wantsTime() || filter.leastBytes() > 0 || (words.isPresent() && place != Place.NAMES);
     }
 
-    /** Whether it has to be known how long keys have left. */
+    /** Whether TTLs have to be read. */
     boolean wantsTime() {
         return filter.mostLeft().isPresent();
     }
 
     /**
-     * The key or directory as something that was found; absent when it is not looked for.
+     * Returns a hit if the node matches.
      *
-     * @throws TooSlowException when an expression does not end in time
+     * @throws TooSlowException if matching times out
      */
     Optional<Hit> hit(KeyNode node) {
         boolean isInTime = filter.mostLeft().isEmpty()
@@ -83,7 +83,7 @@ record Query(Optional<TimedPattern> words, Place place, char separator, Filter f
         return isInTime ? hitAtAnyTime(node) : Optional.empty();
     }
 
-    /** The same, however long the key has left. */
+    /** Returns a hit if the node matches, ignoring the TTL criterion. */
     Optional<Hit> hitAtAnyTime(KeyNode node) {
         if (node.modRevision() <= filter.changedAfter() && filter.changedAfter() > 0) {
             return Optional.empty();
@@ -106,7 +106,10 @@ record Query(Optional<TimedPattern> words, Place place, char separator, Filter f
         return start.isPresent() ? Optional.of(Hit.of(node, excerpt(value, start.getAsInt()))) : Optional.empty();
     }
 
-    /** Words with a separator are looked for in the whole name, so they must end in its last part: what is below is not meant. */
+    /**
+     * Matches against the full path, but the match must end in the last segment. Otherwise everything below a matching
+     * directory would match too.
+     */
     private boolean isInName(KeyNode node) {
         String name = node.key().bytes().text();
         int last = name.lastIndexOf(separator, name.length() - 2) + 1;
@@ -134,7 +137,7 @@ record Query(Optional<TimedPattern> words, Place place, char separator, Filter f
         return ByteKind.of(value) == ByteKind.GZIP ? TreeEntry.glance(readable(node)) : TreeEntry.glance(value);
     }
 
-    /** Its value as the window shows it, if that is a text. */
+    /** Returns the text to search: the value, decoded as it is for display. */
     private static String readable(KeyNode node) {
         Bytes value = node.value().orElse(Bytes.EMPTY);
         return switch (ByteKind.of(value)) {

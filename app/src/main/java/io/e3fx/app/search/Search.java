@@ -10,37 +10,39 @@ import java.util.HashSet;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/** Looks at all that is below a directory for what a query asks, and keeps none of it. Used once, by one thread. */
+/**
+ * Streams a subtree and reports the keys that match a query, without retaining their values. Used once, by one thread.
+ */
 final class Search implements Listing {
 
-    /** More than anyone walks through; then it ends. */
+    /** The search stops at this many hits, which is more than a user would go through. */
     static final int MOST_HITS = 10_000;
 
-    /** It tells how far it is each time it has looked at so many more. */
+    /** The number of scanned keys between progress reports. */
     private static final int STEP = 1_000;
 
-    /** What it tells on its way. Immutable. */
+    /** An update from a running search. Immutable. */
     sealed interface News {
         /** A key or directory was found. */
         record Found(Hit hit) implements News {}
 
-        /** So many keys and directories were looked at until now. */
+        /** The number of keys and directories scanned so far. */
         record Looked(long count) implements News {}
     }
 
-    /** How it ended. Immutable. */
+    /** The outcome of a search. Immutable. */
     sealed interface End {
         /**
-         * All was looked at.
+         * The whole subtree was scanned.
          *
-         * @param refusedCount how many v2 directories or v3 ranges the user may not read
+         * @param refusedCount the number of v2 directories or v3 ranges that the user may not read
          */
         record Done(int refusedCount) implements End {}
 
-        /** {@link #MOST_HITS} were found. */
+        /** The search stopped at {@link #MOST_HITS} hits. */
         record Full() implements End {}
 
-        /** The expression does not come to an end at this key. */
+        /** Matching timed out on this key. */
         record TooSlow(Key key) implements End {}
 
         /** The rest could not be read. */
@@ -58,7 +60,7 @@ final class Search implements Listing {
         this.listener = listener;
     }
 
-    /** Looks; waits for the answers. Interruption ends it. */
+    /** Runs the search. Blocks; interruption cancels it. */
     End run(KeyScan keys, Key directory) throws InterruptedException {
         try {
             return switch (keys.read(directory, this)) {
@@ -112,7 +114,7 @@ final class Search implements Listing {
     @Override
     public void received(long bytes) {}
 
-    /** Ends the reading. */
+    /** Aborts the scan at the hit limit. */
     private static final class FullException extends RuntimeException {
         private static final long serialVersionUID = 1L;
 

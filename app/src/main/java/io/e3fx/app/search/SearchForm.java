@@ -21,7 +21,7 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 
-/** What is filled in to look for keys. */
+/** The input form of the Search pane. */
 final class SearchForm extends VBox {
 
     private final Texts texts;
@@ -41,10 +41,10 @@ final class SearchForm extends VBox {
     private Key below;
 
     /**
-     * An empty form.
+     * Creates an empty form.
      *
-     * @param top the directory that has all keys of the page
-     * @param search is handed what was filled in
+     * @param top the page's top directory
+     * @param search receives the submitted input
      */
     SearchForm(Texts texts, Key top, Consumer<SearchInput> search, Runnable stopping) {
         this.texts = texts;
@@ -85,7 +85,7 @@ final class SearchForm extends VBox {
         showRunning(false);
     }
 
-    /** Asks what is looked for below this directory. */
+    /** Restricts the search to this directory and focuses the query field. */
     void ask(Key next) {
         below = next;
         directory.setText(texts.get("search.below", next.toString()));
@@ -94,7 +94,7 @@ final class SearchForm extends VBox {
         words.selectAll();
     }
 
-    /** Looks for what ends soon: within an hour, unless another time is chosen. */
+    /** Searches for keys that expire within the selected time, or within an hour if none is selected. */
     void searchEnding() {
         words.clear();
         if (lifetime.getValue() == SearchInput.Lifetime.ANY) {
@@ -105,12 +105,12 @@ final class SearchForm extends VBox {
         search();
     }
 
-    /** Adds what is said and done about what was found. */
+    /** Appends the status and the result actions to the first row. */
     void addBeside(Node... nodes) {
         first.getChildren().addAll(nodes);
     }
 
-    /** Lets the search that is under way be stopped. */
+    /** Replaces the search button with a stop button while a search is running. */
     void showRunning(boolean isRunning) {
         boolean hadFocus = stop.isFocused();
         Nodes.show(stop, isRunning);

@@ -7,10 +7,10 @@ import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 
 /**
- * What a person fills in to look for keys. Immutable.
+ * The contents of the search form. Immutable.
  *
- * @param directory below which is looked
- * @param words empty: any keys
+ * @param directory the root of the subtree to search
+ * @param words the query text; empty to match any key
  */
 record SearchInput(
         Key directory,
@@ -20,12 +20,12 @@ record SearchInput(
         Query.Place place,
         Choices choices) {
 
-    /** What else shall hold. Immutable. */
+    /** The additional filters. Immutable. */
     record Choices(Lifetime lifetime, Size size, Change change) {
         static final Choices ANY = new Choices(Lifetime.ANY, Size.ANY, Change.ANY);
     }
 
-    /** How long keys have left. */
+    /** The maximum remaining TTL. */
     enum Lifetime {
         ANY(Optional.empty()),
         LIMITED(Optional.of(ChronoUnit.FOREVER.getDuration())),
@@ -40,7 +40,7 @@ record SearchInput(
         }
     }
 
-    /** How large values are at least. */
+    /** The minimum value size. */
     enum Size {
         ANY(0),
         KIB_1(1 << 10),
@@ -63,11 +63,11 @@ record SearchInput(
     }
 
     /**
-     * What is looked for.
+     * Builds the query.
      *
-     * @param separator what separates the names in keys
-     * @param openedIndex the newest index when the page was opened
-     * @throws java.util.regex.PatternSyntaxException when the words are no expression and should be one
+     * @param separator the path separator in keys
+     * @param openedIndex the latest index when the page was opened
+     * @throws java.util.regex.PatternSyntaxException if the regular expression is invalid
      */
     Query query(char separator, long openedIndex) {
         return new Query(

@@ -20,21 +20,20 @@ public final class SearchTool implements SearchView.Actions, Tool {
 
     private static final String ID = "search";
 
-    /** Asks what is looked for in the whole cluster. */
+    /** Opens the search form for the whole cluster. */
     public static final AppCommand OPEN =
             new AppCommand("search", Icon.SEARCH, "Shortcut+Shift+F", AppCommand.Place.FIND);
 
-    /** Asks what is looked for below the chosen directory. */
+    /** Opens the search form for the selected directory. */
     public static final AppCommand BELOW = new AppCommand("searchBelow", AppCommand.Place.FIND);
 
-    /** Lists what ends within an hour. */
+    /** Lists the keys that expire soon. */
     public static final AppCommand ENDING = new AppCommand("ending", Icon.CLOCK, AppCommand.Place.FIND);
 
-    /** Marks what is chosen, or takes its mark away. */
+    /** Toggles the bookmark of the selected key or directory. */
     public static final AppCommand BOOKMARK =
             new AppCommand("bookmark", Icon.STAR, "Shortcut+B", AppCommand.Place.MARK).asToggle();
 
-    /** What the menu has of it. */
     public static final List<AppCommand> COMMANDS = List.of(OPEN, BELOW, ENDING, BOOKMARK);
 
     private final Page page;
@@ -43,9 +42,9 @@ public final class SearchTool implements SearchView.Actions, Tool {
     private final SearchView view;
 
     /**
-     * For the cluster of this page.
+     * Creates the tool for the page's cluster.
      *
-     * @param operations what can be done with what is found
+     * @param operations runs bulk operations on the results
      */
     public SearchTool(Page page, OperationCommands operations, MarkedKeys bookmarks) {
         this.bookmarks = bookmarks;
@@ -112,7 +111,7 @@ public final class SearchTool implements SearchView.Actions, Tool {
         operations.askTime(keys);
     }
 
-    /** Quietly: the values stay with the cluster, and no watcher wakes. */
+    /** Extends the TTLs as a refresh, which neither resends the values nor notifies watchers. */
     @Override
     public void extend(List<Key> keys, Duration more) {
         operations.changeTime(keys, new TtlRun.Change.Longer(more), TtlRun.Notice.QUIET);

@@ -41,34 +41,34 @@ import javafx.scene.input.MouseEvent;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.Region;
 
-/** Asks what is looked for in the cluster, lists what is found, and lets something be done with it. */
+/** The Search pane: the form, the table of hits, and actions on the selected hits. */
 public final class SearchView extends BorderPane implements AutoCloseable {
 
-    /** What the pane asks of the page around it. */
+    /** Actions that the pane delegates to the enclosing page. */
     public interface Actions {
         /** Shows a key or directory. */
         void open(Key key);
 
-        /** Puts a text on the clipboard and says so. */
+        /** Copies the text to the clipboard and notifies the user. */
         void copy(String text);
 
-        /** Asks whether to remove these keys and directories. */
+        /** Deletes the keys and directories after confirmation. */
         void delete(List<Key> keys);
 
-        /** Asks how long these shall live. */
+        /** Prompts for a new TTL for the keys. */
         void changeTime(List<Key> keys);
 
-        /** Lets these live longer than now. */
+        /** Extends the keys' TTLs. */
         void extend(List<Key> keys, Duration more);
 
-        /** Lets these live for ever. */
+        /** Removes the keys' TTLs. */
         void keepForever(List<Key> keys);
     }
 
-    /** So the names of the columns are seen whole in a small window. */
+    /** Keeps the column headers fully visible in a small window. */
     private static final double LEAST_WIDTH = 105;
 
-    /** What one press adds to the time of a key. */
+    /** The time that one click adds to a TTL. */
     private static final Duration MORE = Duration.ofHours(1);
 
     private static final Duration TICK = Duration.ofSeconds(1);
@@ -88,7 +88,7 @@ public final class SearchView extends BorderPane implements AutoCloseable {
     private final Ticking ticking;
     private final Subscriptions subscriptions = new Subscriptions();
 
-    /** Shows the model, which ends with it. */
+    /** Creates the view. Closing it also closes the model. */
     public SearchView(SearchViewModel model, Texts texts, ProblemTexts sentences, Actions actions, Scheduler clock) {
         this.model = model;
         this.texts = texts;
@@ -135,17 +135,17 @@ public final class SearchView extends BorderPane implements AutoCloseable {
         subscriptions.add(model.hits().subscribe(this::show));
     }
 
-    /** Asks what is looked for below this directory. */
+    /** Restricts the search to this directory and focuses the query field. */
     public void ask(Key directory) {
         form.ask(directory);
     }
 
-    /** Looks for what ends within an hour, or within the time that is chosen. */
+    /** Searches for keys that expire within the selected time, or within an hour if none is selected. */
     public void searchEnding() {
         form.searchEnding();
     }
 
-    /** Takes what the watch tells. What is chosen stays so where its place in the list changes with its time. */
+    /** Applies watch updates, preserving the selection when a new TTL reorders the rows. */
     public void accept(List<WatchUpdate> updates) {
         Set<Key> before = Set.copyOf(chosen());
         if (model.accept(updates)) {
@@ -235,7 +235,7 @@ public final class SearchView extends BorderPane implements AutoCloseable {
         return button;
     }
 
-    /** A button that is there while times are listed. */
+    /** Shows the button only while the TTL column is visible. */
     private Button timed(Button button) {
         return Nodes.shownWhen(button, timeLeft.visibleProperty());
     }
@@ -246,7 +246,7 @@ public final class SearchView extends BorderPane implements AutoCloseable {
                 .toList();
     }
 
-    /** One line for each: the name, and what of the value is shown. */
+    /** Copies one line per selected hit, with its key and value excerpt. */
     private void copy() {
         actions.copy(String.join(
                 "\n",
@@ -289,7 +289,7 @@ public final class SearchView extends BorderPane implements AutoCloseable {
                 .orElse(hit.hasUnknownTtl() ? texts.get("details.lease") : "");
     }
 
-    /** Writes the texts anew. With new cells a click that is under way would be lost. */
+    /** Updates the countdowns in place. Recreating the cells would lose a click in progress. */
     private void tick() {
         model.tick(clock.instant(), update -> {
             Set<Key> before = Set.copyOf(chosen());
@@ -321,7 +321,7 @@ public final class SearchView extends BorderPane implements AutoCloseable {
         empty.setText(texts.get("search." + kind));
     }
 
-    /** What is in the way of a whole answer. */
+    /** Returns the reason why the results are incomplete, if they are. */
     private Optional<String> problem(State state) {
         return switch (state) {
             case State.None _, State.Running _ -> Optional.empty();
@@ -352,7 +352,7 @@ public final class SearchView extends BorderPane implements AutoCloseable {
         }
     }
 
-    /** The name with the glyph of what has it. */
+    /** Shows the path with a key or directory icon. */
     private static final class KeyCell extends TextCell {
         private final IconView glyph = new IconView(Icon.KEY);
 

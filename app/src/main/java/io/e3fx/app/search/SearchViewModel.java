@@ -23,24 +23,23 @@ import javafx.collections.FXCollections;
 import javafx.collections.ObservableList;
 import javafx.util.Subscription;
 
-/** One search at a time over a cluster; what it finds is listed as it comes. Confined to the FX thread. */
+/** Runs one cluster search at a time and lists the hits as they arrive. Confined to the FX thread. */
 public final class SearchViewModel implements AutoCloseable {
 
-    /** How far the last search is. Immutable. */
+    /** The state of the latest search. Immutable. */
     sealed interface State {
-        /** None was begun. */
+        /** No search has been started. */
         record None() implements State {}
 
-        /** The words are no expression: why, in the words of its reader. */
+        /** The regular expression is invalid. The message comes from its parser. */
         record Wrong(String message) implements State {}
 
-        /** It goes on. */
         record Running() implements State {}
 
-        /** It was stopped. */
+        /** The search was cancelled. */
         record Stopped() implements State {}
 
-        /** It ended by itself. */
+        /** The search finished without being cancelled. */
         record Ended(End end) implements State {}
     }
 
@@ -58,10 +57,10 @@ public final class SearchViewModel implements AutoCloseable {
     private int number;
 
     /**
-     * Has not looked yet.
+     * Creates an idle model.
      *
-     * @param top the directory that has all keys of the page
-     * @param separator what separates the names in keys
+     * @param top the page's top directory
+     * @param separator the path separator in keys
      */
     public SearchViewModel(KeyScan keys, Key top, char separator, Background background) {
         this.keys = keys;
@@ -71,31 +70,30 @@ public final class SearchViewModel implements AutoCloseable {
         this.leases = new LeaseExpirations(keys.keys(), background, this::loadTtls);
     }
 
-    /** The directory that has all keys of the page. */
+    /** The page's top directory. */
     Key top() {
         return top;
     }
 
-    /** How far it is. */
     ReadOnlyObjectProperty<State> stateProperty() {
         return state.getReadOnlyProperty();
     }
 
-    /** How many keys and directories were looked at. */
+    /** The number of keys and directories scanned. */
     ReadOnlyObjectProperty<Long> lookedProperty() {
         return looked.getReadOnlyProperty();
     }
 
-    /** What was found until now, {@link Search#MOST_HITS} at most. */
+    /** The hits so far; at most {@link Search#MOST_HITS}. */
     ObservableList<Hit> hits() {
         return hits;
     }
 
     /**
-     * Takes what the watch tells: the first index is that of when the page was opened. Keys that were looked for by their time
-     * have their new one, and leave the list when they have none.
+     * Applies watch updates. The first index seen is recorded as the one at which the page was opened. After a search
+     * by TTL, hits get their new expiration, and are dropped if they no longer have one.
      *
-     * @return whether something else is listed now
+     * @return whether the hits changed
      */
     boolean accept(List<WatchUpdate> updates) {
         Map<Key, Event> changes = new HashMap<>();
@@ -141,7 +139,7 @@ public final class SearchViewModel implements AutoCloseable {
         }
     }
 
-    /** A directory takes with it what is in it; of that nothing is told. */
+    /** Applies the changes to a hit. Removing a directory also removes its contents, without separate events. */
     private static Optional<Hit> after(Map<Key, Event> changes, Hit hit) {
         boolean isGone = hit.key().ancestors().stream()
                 .map(changes::get)
@@ -150,7 +148,7 @@ public final class SearchViewModel implements AutoCloseable {
         return changes.containsKey(hit.key()) ? there.flatMap(old -> old.after(changes.get(hit.key()))) : there;
     }
 
-    /** Looks for this, and for nothing that was asked for before. */
+    /** Starts a search, cancelling the previous one. */
     void search(SearchInput form) {
         stop();
         hits.clear();
@@ -174,7 +172,7 @@ public final class SearchViewModel implements AutoCloseable {
                 () -> new Search(query, news::add).run(keys, form.directory()), end -> state.set(new State.Ended(end)));
     }
 
-    /** Ends the search that is under way; what it has found stays. */
+    /** Cancels the running search and retains its hits. */
     void stop() {
         number++;
         underWay.unsubscribe();

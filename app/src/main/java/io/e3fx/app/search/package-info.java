@@ -1,4 +1,4 @@
-/** Finding keys in the whole cluster, by name, value and time: the search itself is pure, the view-model runs it. */
+/** Cluster-wide search by name, value and TTL. The search itself is pure; the view-model runs it. */
 @NullMarked
 package io.e3fx.app.search;
 

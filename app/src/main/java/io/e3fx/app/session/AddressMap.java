@@ -5,9 +5,9 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * Where members are reached from here, when that is not what they advertise: behind a tunnel, in a container. Immutable.
+ * Maps advertised member URLs to reachable addresses, for members behind a tunnel or in a container. Immutable.
  *
- * @param reachable the reachable endpoints, by the advertised ones
+ * @param reachable the reachable endpoint for each advertised endpoint
  */
 public record AddressMap(Map<Endpoint, Endpoint> reachable) {
 

@@ -7,7 +7,7 @@ import io.e3fx.launcher.client.MemberPoller;
 import java.util.List;
 import java.util.Optional;
 
-/** Suggests address mappings for the members that a {@link MemberLocator} does not find. Blocks; interruption ends it. */
+/** Suggests address mappings for the members that a {@link MemberLocator} does not find. Blocks; interruptible. */
 final class AdvertisedUrls {
 
     private final Endpoint entered;
@@ -15,7 +15,7 @@ final class AdvertisedUrls {
 
     AdvertisedUrls(ClusterAccess access, ClusterClient client) {
         this.entered = access.endpoints().getFirst();
-        // The check reads no keys, so it leaves the search for twins to the session.
+        // The check reads no keys, so detecting another cluster with the same IDs is left to the session.
         this.locator = new MemberLocator(
                 access, new MemberPoller(client, access.scheduler())::poll, (_, _) -> TwinCheck.Verdict.PLAUSIBLE);
     }

@@ -8,10 +8,10 @@ import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.RefusedException;
 import java.util.Optional;
 
-/** Finds the keyspace that a cluster opens on. Stateless. */
+/** Detects whether to open a cluster with the v2 or the v3 API. Stateless. */
 public final class ApiSearch {
 
-    /** What an API reveals, in ascending order of how likely it is in use. */
+    /** The result of probing an API, ordered from least to most likely to be in use. */
     private enum Use {
         UNAVAILABLE,
         EMPTY,

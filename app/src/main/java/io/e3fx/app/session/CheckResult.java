@@ -7,10 +7,10 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * How far a check has come. Immutable.
+ * The progress of a connection check. Immutable.
  *
- * @param steps the steps that are done or left out, in their order
- * @param api the API to show the cluster by, once that is known
+ * @param steps the completed and skipped steps, in order
+ * @param api the API to open the cluster with, once detected
  */
 public record CheckResult(Map<CheckStep, Step> steps, Optional<ApiVersion> api) {
 
@@ -18,47 +18,45 @@ public record CheckResult(Map<CheckStep, Step> steps, Optional<ApiVersion> api) 
     public sealed interface Step {
 
         /**
-         * All is well.
+         * The step succeeded.
          *
-         * @param fact what was found: an address, an issuer, a version
+         * @param fact a detail to display, such as an address, issuer or version
          */
         record Passed(Duration duration, String fact) implements Step {}
 
-        /** Something is not as it should be, but the connection is usable. */
+        /** The step found a problem, but the connection is usable. */
         record Warned(Duration duration, ConnectionFinding finding) implements Step {}
 
         /** The step failed, and later ones were not tried. */
         record Failed(Duration duration, ConnectionFinding finding) implements Step {}
 
-        /** The step is not needed here. */
+        /** The step does not apply to this connection. */
         record LeftOut() implements Step {}
     }
 
-    /** Nothing was tried yet. */
+    /** The state before the first step. */
     public static final CheckResult NOTHING = new CheckResult(Map.of(), Optional.empty());
 
     public CheckResult {
         steps = java.util.Collections.unmodifiableMap(new TreeMap<>(steps));
     }
 
-    /** With one more step. */
     public CheckResult with(CheckStep which, Step step) {
         Map<CheckStep, Step> more = new TreeMap<>(steps);
         more.put(which, step);
         return new CheckResult(more, api);
     }
 
-    /** With this API. */
     CheckResult with(ApiVersion found) {
         return new CheckResult(steps, Optional.of(found));
     }
 
-    /** The result of a step; absent before it. */
+    /** Returns the result of a step; absent if it has not finished. */
     public Optional<Step> step(CheckStep which) {
         return Optional.ofNullable(steps.get(which));
     }
 
-    /** The step that is under way, or would be next; absent when all is done or one has failed. */
+    /** Returns the current or next step; absent if all steps have finished or one has failed. */
     public Optional<CheckStep> next() {
         if (failure().isPresent()) {
             return Optional.empty();
@@ -80,7 +78,7 @@ public record CheckResult(Map<CheckStep, Step> steps, Optional<ApiVersion> api) 
                 .findFirst();
     }
 
-    /** Whether all was tried and the cluster can be used. */
+    /** Whether all steps have finished without a failure. */
     public boolean isUsable() {
         return failure().isEmpty() && next().isEmpty();
     }

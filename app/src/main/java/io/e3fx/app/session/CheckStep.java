@@ -1,21 +1,21 @@
 package io.e3fx.app.session;
 
-/** The steps from an address to a cluster that can be used, in their order. */
+/** The steps of a connection check, in order. */
 public enum CheckStep {
-    /** The SSH host accepts the login; left out for a direct connection. */
+    /** The SSH host accepts the login. Skipped for a direct connection. */
     SSH,
-    /** The host's name leads to an address; left out with SSH, whose host resolves it. */
+    /** The host name resolves. Skipped with SSH, where the SSH host resolves it. */
     DNS,
-    /** Something listens at the port. */
+    /** The port accepts connections. */
     TCP,
-    /** The server proves its identity; left out for http. */
+    /** The TLS handshake succeeds. Skipped for http. */
     TLS,
     /** The server is etcd. */
     VERSION,
-    /** The server speaks the v2 API. */
+    /** The server provides the v2 or v3 key API. */
     KEYS,
     /** The cluster lets this user read. */
     AUTH,
-    /** The members answer at the URLs that they advertise. */
+    /** The members respond at their advertised URLs. */
     MEMBERS
 }

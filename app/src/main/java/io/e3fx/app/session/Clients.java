@@ -14,7 +14,7 @@ final class Clients {
 
     private Clients() {}
 
-    /** A client of the API that the access names. */
+    /** Opens a client for the connection's API version. */
     static ClusterClient open(ClusterAccess access, ClientOptions options) {
         return ClusterClients.open(access.api(), access.endpoints(), options);
     }

@@ -27,15 +27,15 @@ import javax.net.ssl.SSLContext;
 /**
  * The settings of a connection to a cluster. Kept in memory only. Immutable.
  *
- * @param endpoints client URLs of one cluster, at least one; the other members are found
- * @param credentials the user; absent: none
- * @param tls the certificates for https; absent: those that Java trusts
- * @param addresses where members are reached, if not at the URLs that they advertise
- * @param start the directory in which keys are shown and watched; the root shows all
- * @param api which keys are shown
- * @param cautions what the window is careful about
- * @param separator what separates the names in keys of the v3 API, one of {@link Key#SEPARATORS}
- * @param ssh carries all traffic while it is {@linkplain #hold held}; absent: connections are direct
+ * @param endpoints at least one client URL; the other members are discovered
+ * @param credentials absent to connect without a password
+ * @param tls the certificates for https; absent to use Java's default trust store
+ * @param addresses overrides for the members' advertised URLs
+ * @param start the directory whose keys are shown and watched
+ * @param api selects the v2 or v3 keyspace
+ * @param cautions the safeguards that apply to writes
+ * @param separator the path separator for v3 keys, one of {@link Key#SEPARATORS}
+ * @param ssh carries all traffic while it is {@linkplain #hold held}; absent for a direct connection
  */
 public record ClusterAccess(
         List<Endpoint> endpoints,
@@ -49,14 +49,14 @@ public record ClusterAccess(
         Optional<SshTunnel> ssh,
         Environment environment) {
 
-    /** Files for TLS, and what was read from them. */
+    /** The TLS files and their parsed contents. */
     public record Tls(
             TlsFiles files, SSLContext context, Optional<String> commonName, Optional<Validity> clientCertificate) {
 
         /**
-         * Reads the files; waits for the disk.
+         * Reads the files. Blocks on disk I/O.
          *
-         * @param password of the key; empty: none
+         * @param password the private key's password; empty if it has none
          * @throws IOException with the path in its message
          */
         public static Tls read(TlsFiles files, String password) throws IOException {
@@ -99,23 +99,22 @@ public record ClusterAccess(
                 Environment.SYSTEM);
     }
 
-    /** A connection that shows all keys of the v2 API. */
+    /** Creates a connection to the whole v2 keyspace. */
     public ClusterAccess(
             List<Endpoint> endpoints, Optional<Credentials> credentials, Optional<Tls> tls, AddressMap addresses) {
         this(endpoints, credentials, tls, addresses, Key.ROOT, ApiVersion.V2, Set.of(), Key.SLASH);
     }
 
-    /** A connection without a user and without certificates of its own. */
+    /** Creates a connection without credentials or TLS files. */
     public static ClusterAccess of(List<Endpoint> endpoints) {
         return new ClusterAccess(endpoints, Optional.empty(), Optional.empty(), AddressMap.NONE);
     }
 
-    /** The same with other addresses of the members. */
     public ClusterAccess with(AddressMap other) {
         return new ClusterAccess(endpoints, credentials, tls, other, start, api, cautions, separator, ssh, environment);
     }
 
-    /** The same with one of its endpoints moved to the front. */
+    /** Returns a copy with the given endpoint first. */
     ClusterAccess preferring(Endpoint first) {
         List<Endpoint> ordered =
                 Stream.concat(Stream.of(first), endpoints.stream()).distinct().toList();
@@ -123,7 +122,6 @@ public record ClusterAccess(
                 ordered, credentials, tls, addresses, start, api, cautions, separator, ssh, environment);
     }
 
-    /** The same through an SSH tunnel. */
     public ClusterAccess through(SshTunnel tunnel) {
         return new ClusterAccess(
                 endpoints,
@@ -160,27 +158,25 @@ public record ClusterAccess(
         return ssh.map(Tunnel.class::cast);
     }
 
-    /** The same, starting at another directory. */
     public ClusterAccess startingAt(Key directory) {
         return new ClusterAccess(
                 endpoints, credentials, tls, addresses, directory, api, cautions, separator, ssh, environment);
     }
 
-    /** The same for the keys of this API. */
     public ClusterAccess with(ApiVersion other) {
         return new ClusterAccess(
                 endpoints, credentials, tls, addresses, start, other, cautions, separator, ssh, environment);
     }
 
-    /** The same with another separator of v3 keys, starting at the root. */
+    /** Returns a copy with another v3 separator and the root as its start directory. */
     public ClusterAccess withSeparator(char other) {
         return new ClusterAccess(
                 endpoints, credentials, tls, addresses, Key.ROOT, api, cautions, other, ssh, environment);
     }
 
     /**
-     * The same for this user. In the v2 API a user who may not read all keys starts at the first directory that it may read,
-     * because the cluster refuses those above as a whole.
+     * Returns a copy that logs in as the given user. In v2, a restricted user starts at the first readable directory,
+     * because the cluster rejects any read of its ancestors.
      */
     public ClusterAccess as(Credentials who, Accounts accounts) {
         Key directory = api == ApiVersion.V2 && accounts.isOn() ? readable(who.user(), accounts) : start;
@@ -205,7 +201,6 @@ public record ClusterAccess(
         return isFree ? start : Key.of(directories.getFirst().replaceFirst("/$", ""));
     }
 
-    /** The same with one more caution. */
     public ClusterAccess with(WriteCaution caution) {
         Set<WriteCaution> more = EnumSet.of(caution);
         more.addAll(cautions);
@@ -224,7 +219,7 @@ public record ClusterAccess(
         return api == ApiVersion.V2 ? Key.SLASH : separator;
     }
 
-    /** The path of a key or directory as a person types it; a separator at the end is dropped. */
+    /** Parses a path that the user typed, dropping a trailing separator. */
     public Key path(String typed) {
         Key key = Key.parse(typed, separator());
         return api == ApiVersion.V2 && key.bytes().isText()
@@ -232,12 +227,11 @@ public record ClusterAccess(
                 : key;
     }
 
-    /** Whether this is true of the keyspace. */
     public boolean has(Trait trait) {
         return Trait.of(api).contains(trait);
     }
 
-    /** The user and the address, in short. */
+    /** Returns a short title with the user and the address. */
     public String title() {
         String address = endpoints.getFirst().authority();
         String place =
@@ -245,17 +239,20 @@ public record ClusterAccess(
         return credentials.map(who -> who.user() + "@" + place).orElse(place) + sshSuffix();
     }
 
-    /** The endpoints as the settings keep them. */
+    /** Returns the endpoints in the form stored in the settings. */
     public List<String> addressTexts() {
         return endpoints.stream().map(Endpoint::toString).toList();
     }
 
-    /** The endpoints as keys of what is stored per address: behind another SSH host, the same URL is another cluster. */
+    /**
+     * Returns the storage keys for per-address data. They include the SSH host, because the same URL behind another
+     * host is another cluster.
+     */
     public List<String> places() {
         return endpoints.stream().map(endpoint -> endpoint + sshSuffix()).toList();
     }
 
-    /** What follows an address to name its SSH host; empty for a direct connection. */
+    /** Returns the suffix that names the SSH host after an address; empty for a direct connection. */
     public String sshSuffix() {
         return sshHost().map(host -> " (ssh " + host + ")").orElse("");
     }
@@ -272,14 +269,14 @@ public record ClusterAccess(
     }
 
     /**
-     * The start as it is asked for, with a slash at its end: a user whose role is for {@code /app/*} may list and watch
-     * {@code /app/}, but not {@code /app}.
+     * Returns the start directory with a trailing slash, for use in requests: a role for {@code /app/*} may list and
+     * watch {@code /app/}, but not {@code /app}.
      */
     String startToAsk() {
         return start().bytes().text() + "/";
     }
 
-    /** How the clients of one connection ask: the cluster that answers first is theirs. */
+    /** Returns client options that pin the first cluster that responds. */
     ClientOptions options() {
         return options(newIdentity());
     }
@@ -288,12 +285,12 @@ public record ClusterAccess(
         return new ClusterIdentity(startToAsk(), scheduler());
     }
 
-    /** How the clients of a connection to this cluster ask. */
+    /** Returns client options that are pinned to the given cluster. */
     ClientOptions options(ClusterIdentity cluster) {
         return anyCluster().withCluster(cluster);
     }
 
-    /** The options of clients that take answers of any cluster. */
+    /** Returns client options that accept responses from any cluster. */
     ClientOptions anyCluster() {
         ClientOptions options = ClientOptions.defaults()
                 .in(environment)
@@ -308,7 +305,7 @@ public record ClusterAccess(
                 : options;
     }
 
-    /** The write rule's first state. */
+    /** Returns the initial state of the write rule. */
     ConnectionWriteRule.State writing() {
         return cautions.contains(WriteCaution.READ_ONLY)
                 ? ConnectionWriteRule.State.READ_ONLY
@@ -316,15 +313,14 @@ public record ClusterAccess(
     }
 
     /**
-     * Whether a member may be asked at this endpoint. A connection over TLS never goes on without TLS because a member
-     * advertises such a URL.
+     * Whether requests may be sent to this endpoint. A TLS connection is never downgraded to an advertised http URL.
      */
     boolean mayAsk(Endpoint member) {
         boolean isSecure = endpoints.stream().allMatch(Endpoint::isSecure);
         return !isSecure || member.isSecure();
     }
 
-    /** Whether another server could pose as the cluster, and read what is sent. */
+    /** Whether TLS is used without certificate verification, so that another server could impersonate the cluster. */
     public boolean isUnchecked() {
         return tls.filter(files -> files.files().check() == TlsFiles.Check.OFF).isPresent()
                 && endpoints.stream().anyMatch(Endpoint::isSecure);

@@ -10,7 +10,7 @@ import io.e3fx.launcher.client.WritableKeys;
 import java.util.List;
 import java.util.Optional;
 
-/** The users and roles of a cluster. Each method waits for the answer; interruption gives it up. Thread-safe. */
+/** The users and roles of a cluster. Requests block and are cancelled by interruption. Thread-safe. */
 public final class ClusterAccounts {
 
     private final AccountAccess actions;
@@ -18,11 +18,11 @@ public final class ClusterAccounts {
     private final Optional<String> user;
 
     /**
-     * Creates it for one cluster.
+     * Creates an instance for one cluster.
      *
-     * @param actions sends the requests of a person
-     * @param polls sends regular questions
-     * @param user the user of the connection; absent: none
+     * @param actions sends user-initiated requests
+     * @param polls sends periodic requests
+     * @param user the connection's user, if any
      */
     ClusterAccounts(AccountAccess actions, AccountAccess polls, Optional<String> user) {
         this.actions = actions;
@@ -36,10 +36,10 @@ public final class ClusterAccounts {
     }
 
     /**
-     * Checks whether the cluster lets a user in, by a question for the first key that the user would see.
+     * Tests a login by reading the first key that the user would see.
      *
-     * @param access of a connection as this user
-     * @return the refusal; absent when the user is let in
+     * @param access a connection with the user's credentials
+     * @return the failure; absent if the user is accepted
      */
     public static Optional<Problem> refusal(ClusterAccess access) throws InterruptedException {
         try (ClusterClient client = Clients.open(access, access.options())) {
@@ -51,7 +51,7 @@ public final class ClusterAccounts {
         }
     }
 
-    /** Reads which keys the user may write; all, if that cannot be read. Not for polls. */
+    /** Reads which keys the user may write, assuming all keys if the request fails. Do not use for polling. */
     public WritableKeys writableKeys() throws InterruptedException {
         try {
             return actions.writableKeys();
@@ -60,15 +60,14 @@ public final class ClusterAccounts {
         }
     }
 
-    /** Reads the users and roles. */
     public Result<Accounts> read() throws InterruptedException {
         return Result.of(polls::read);
     }
 
     /**
-     * Makes changes one after the other, up to the first that fails; earlier ones stay.
+     * Applies the changes in order and stops at the first failure, without rolling back.
      *
-     * @return why it failed
+     * @return the failure, if any
      */
     public Optional<Problem> apply(List<AccountChange> changes) throws InterruptedException {
         try {

@@ -14,25 +14,26 @@ import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
-/** The leases of a cluster. Each method waits for the answer; interruption gives it up. Thread-safe. */
+/** The leases of a cluster. Methods block and are cancelled by interruption. Thread-safe. */
 public final class ClusterLeases {
 
-    /** The most leases in a list, because each takes a question of its own. */
+    /** The list is limited because each lease requires a separate request. */
     static final int MOST = 1000;
 
     private static final int AT_ONCE = 16;
 
-    /** The longest pause before an unanswered renewal is sent again. */
+    /** The maximum delay before retrying a renewal that got no response. */
     private static final Duration RETRY = Duration.ofSeconds(1);
 
-    /** Renewals in the time of a lease: two may be lost. */
+    /** Renewals per TTL, so that lost renewals can be tolerated. */
     private static final int RENEWALS = 3;
 
     /**
-     * The leases as they are now.
+     * The current leases.
      *
-     * @param leases in the order of their IDs
-     * @param leftOut how many more there are: beyond {@link #MOST}, or with keys that the user may not read
+     * @param leases sorted by ID
+     * @param leftOut the number of leases omitted because they exceed {@link #MOST} or have keys that the user may not
+     *     read
      */
     public record Listed(List<Lease> leases, int leftOut) {
         public Listed {
@@ -45,10 +46,10 @@ public final class ClusterLeases {
     private final Scheduler scheduler;
 
     /**
-     * Leases of one cluster.
+     * Creates an instance for one cluster.
      *
-     * @param actions sends the requests of a person
-     * @param polls sends regular questions
+     * @param actions sends user-initiated requests
+     * @param polls sends periodic requests
      */
     ClusterLeases(LeaseAccess actions, LeaseAccess polls, Scheduler scheduler) {
         this.scheduler = scheduler;
@@ -97,10 +98,10 @@ public final class ClusterLeases {
     }
 
     /**
-     * Revokes a lease, which removes its keys. Does nothing when its keys are others by now than those shown; only a key that
-     * joins at the last moment is removed unseen.
+     * Revokes a lease, deleting its keys, unless keys have been attached since it was shown. The check is not atomic: a
+     * key attached just after it is deleted too.
      *
-     * @return the lease as it is now, if nothing was done
+     * @return the current lease if it was not revoked
      */
     public Result<Optional<Lease>> revoke(Lease shown) throws InterruptedException {
         return Result.of(() -> {
@@ -115,9 +116,9 @@ public final class ClusterLeases {
     }
 
     /**
-     * Renews a lease until it ends or the cluster refuses; waits for a cluster that is out of reach.
+     * Renews a lease until it is gone or the cluster rejects the renewal. Retries while the cluster is unreachable.
      *
-     * @return the refusal; absent when the lease has ended
+     * @return the rejection; absent if the lease has expired or was revoked
      */
     public Optional<Problem> keepAlive(long id) throws InterruptedException {
         Duration pause = RETRY;

@@ -13,24 +13,24 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** Reads and maintains the members' data. Each method returns when its work is done, which may take minutes. Thread-safe. */
+/** Runs maintenance operations on the members. Methods block, possibly for minutes. Thread-safe. */
 public final class ClusterMaintenance {
 
     /**
-     * A member and the status of its data. Immutable.
+     * A member and its database status. Immutable.
      *
-     * @param status absent when it doesn't answer, or not to this user
+     * @param status absent if the member does not respond or denies this user
      */
     public record Told(MemberView member, Optional<Maintenance.Status> status, OptionalLong quotaBytes) {}
 
     /**
-     * The status of all members' data. Immutable.
+     * The database status of all members. Immutable.
      *
-     * @param isRefused whether the cluster refuses this user
+     * @param isRefused whether a member rejected the status request
      */
     public record Overview(List<Told> members, boolean isRefused) {
 
-        /** Nobody was asked. */
+        /** The overview before the first request. */
         public static final Overview NOTHING = new Overview(List.of(), false);
 
         public Overview {
@@ -52,31 +52,30 @@ public final class ClusterMaintenance {
         }
     }
 
-    /** Follows long work, and can end it. Called on the thread that does it. */
+    /** Receives the progress of a long operation and can cancel it. Called on the operation's thread. */
     public interface Monitor {
 
-        /** Whether the user wants the work to end; asked before each step. */
+        /** Whether the user has cancelled the operation. Checked before each step. */
         boolean isEnded();
 
         /**
-         * A step begins, or goes on.
+         * Reports progress.
          *
-         * @param member that works
-         * @param share the finished part of all work, from 0 to 1
+         * @param member the member being processed
+         * @param share the completed fraction of the whole operation, from 0 to 1
          */
         void at(String member, double share);
     }
 
-    /** The result of long work. Immutable. */
+    /** The result of a maintenance operation. Immutable. */
     public sealed interface Result {
 
-        /** All is done. */
         record Done() implements Result {}
 
-        /** The user has ended the work. */
+        /** The user cancelled the operation. */
         record Ended() implements Result {}
 
-        /** The cluster refused it or did not answer. */
+        /** The cluster rejected the request or did not respond. */
         record Failed(Problem problem) implements Result {}
 
         /** The file could not be written. */
@@ -105,15 +104,15 @@ public final class ClusterMaintenance {
         record Disarmed(boolean isQuotaKnown) implements Result {}
     }
 
-    /** What a defragmentation has made of a member's database. */
+    /** The size of a member's database before and after defragmentation. */
     public record Defragmented(String member, long bytesBefore, long bytesAfter) {}
 
     /** The members' space quotas, which Status reports only since etcd 3.6. Absent where unknown. */
     public interface Quotas {
-        /** Does not block. */
+        /** Returns the last known quota without blocking. */
         OptionalLong cached(MemberView member);
 
-        /** Reads it from the member. */
+        /** Reads the quota from the member. */
         OptionalLong read(MemberView member) throws InterruptedException;
     }
 
@@ -126,9 +125,9 @@ public final class ClusterMaintenance {
     private final Quotas quotas;
 
     /**
-     * Creates it with a client for the work and one for questions.
+     * Uses separate clients for operations and for status requests.
      *
-     * @param questions has short limits
+     * @param questions sends status requests, with short timeouts
      */
     public ClusterMaintenance(Maintenance maintenance, Maintenance questions, Quotas quotas) {
         this.quotas = quotas;
@@ -136,7 +135,7 @@ public final class ClusterMaintenance {
         this.questions = questions;
     }
 
-    /** Asks each of these members that is up. */
+    /** Requests the status of every member that is up. */
     public Overview look(ClusterView cluster) {
         List<Told> members = new ArrayList<>();
         boolean isRefused = false;
@@ -149,7 +148,7 @@ public final class ClusterMaintenance {
             } catch (RefusedException _) {
                 isRefused = true;
             } catch (EtcdException _) {
-                // The member counts as silent.
+                // The member is listed without a status.
             } catch (InterruptedException _) {
                 Thread.currentThread().interrupt();
             }
@@ -158,7 +157,7 @@ public final class ClusterMaintenance {
         return new Overview(members, isRefused);
     }
 
-    /** Compacts the history before this index. An earlier compaction up to there is a success, too. */
+    /** Compacts the history before the given revision. Also succeeds if it is already compacted. */
     public Result compact(long index) {
         return run(() -> {
             try {
@@ -172,7 +171,6 @@ public final class ClusterMaintenance {
         });
     }
 
-    /** Disarms these alarms. */
     public Result disarm(List<Alarm> alarms) {
         return run(() -> {
             for (Alarm alarm : alarms) {
@@ -182,7 +180,7 @@ public final class ClusterMaintenance {
         });
     }
 
-    /** Makes another member leader. */
+    /** Transfers leadership to the given member. */
     public Result moveLeader(ClusterView cluster, MemberView next) {
         MaintenanceMembers members = new MaintenanceMembers(cluster);
         if (members.leaderCandidates().stream().noneMatch(member -> member.id().equals(next.id()))) {
@@ -195,9 +193,9 @@ public final class ClusterMaintenance {
     }
 
     /**
-     * Defragments the {@linkplain MaintenanceMembers#ready ready} members one at a time. The first failure ends it.
+     * Defragments the {@linkplain MaintenanceMembers#ready ready} members one at a time. Stops at the first failure.
      *
-     * @param done gets the result of each member
+     * @param done receives the result of each member
      */
     public Result defragment(ClusterView cluster, List<Defragmented> done, Monitor monitor) {
         MaintenanceMembers choice = new MaintenanceMembers(cluster);
@@ -219,10 +217,10 @@ public final class ClusterMaintenance {
     }
 
     /**
-     * Compacts to a revision, defragments one member at a time with the leader last, and disarms NOSPACE unless a member is
-     * still over its quota. The first failure ends it.
+     * Compacts to a revision, defragments one member at a time with the leader last, and disarms NOSPACE unless a
+     * member is still over its quota. Stops at the first failure.
      *
-     * @param done gets the result of each member
+     * @param done receives the result of each member
      */
     public Result reclaim(ClusterView cluster, long revision, List<Defragmented> done, Monitor monitor) {
         return run(() -> new SpaceReclaim(maintenance, quotas, monitor).run(cluster, revision, done));

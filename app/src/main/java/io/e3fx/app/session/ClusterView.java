@@ -10,10 +10,10 @@ import java.util.OptionalLong;
 import java.util.Set;
 
 /**
- * All members as they were seen in one round of questions. Immutable.
+ * The state of all members after one poll. Immutable.
  *
- * @param members by name; those that are out of touch with the leader are marked
- * @param problem why nobody could tell the list of members; it is then the one of before
+ * @param members sorted by name; members partitioned from the leader are marked as isolated
+ * @param problem why the member list could not be read, in which case the previous list is used
  */
 public record ClusterView(List<MemberView> members, Optional<Problem> problem) {
 
@@ -28,7 +28,7 @@ public record ClusterView(List<MemberView> members, Optional<Problem> problem) {
                 .toList();
     }
 
-    /** The member that says it leads, in the highest term when several do. */
+    /** Returns the member that reports itself as leader; if several do, the one with the highest term. */
     public Optional<MemberView> leader() {
         return MemberPoller.leader(members);
     }
@@ -45,7 +45,7 @@ public record ClusterView(List<MemberView> members, Optional<Problem> problem) {
         return members.stream().anyMatch(member -> member.standing() == Standing.UNREACHABLE);
     }
 
-    /** Whether a member knows no leader while there is one, or is in the term of an older one. */
+    /** Whether there is a leader, but this member is not connected to it or is in an older term. */
     private static boolean isCutOff(MemberView member, Optional<MemberView> leader) {
         if (leader.isEmpty() || !member.standing().isUp()) {
             return false;
@@ -54,28 +54,27 @@ public record ClusterView(List<MemberView> members, Optional<Problem> problem) {
         return !member.standing().isInTouch() || member.raftTerm().orElse(term) < term;
     }
 
-    /** The highest term that a member is in. */
+    /** Returns the highest term of any member. */
     public OptionalLong raftTerm() {
         return members.stream()
                 .flatMapToLong(member -> member.raftTerm().stream())
                 .max();
     }
 
-    /** The newest change that a member has applied. */
+    /** Returns the highest store revision of any member. */
     public OptionalLong etcdIndex() {
         return members.stream()
                 .flatMapToLong(member -> member.etcdIndex().stream())
                 .max();
     }
 
-    /** The newest entry of the log that a member has applied. */
+    /** Returns the highest Raft index that any member has applied. */
     public OptionalLong raftIndex() {
         return members.stream()
                 .flatMapToLong(member -> member.raftIndex().stream())
                 .max();
     }
 
-    /** How many members answer. */
     public int upCount() {
         return (int) members.stream().filter(member -> member.standing().isUp()).count();
     }
@@ -92,7 +91,10 @@ public record ClusterView(List<MemberView> members, Optional<Problem> problem) {
         return members.stream().filter(member -> !member.isLearner()).toList();
     }
 
-    /** Whether a majority of the voters is connected to the leader, which may rest on voters that are out of reach. */
+    /**
+     * Whether a majority of the voters is connected to the leader. Voters that the app cannot reach are assumed to be
+     * connected if at least one other voter is.
+     */
     public boolean hasQuorum() {
         long connected = voters().stream()
                 .filter(member -> member.standing().isInTouch())

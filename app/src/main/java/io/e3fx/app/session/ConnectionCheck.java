@@ -33,15 +33,15 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * Goes from an address to a usable cluster, step by step, and says which one fails and why. Waits, so it is not for the
- * FX thread; interruption ends it. Used once, by one thread.
+ * Checks a connection step by step, and reports which step fails and why. Blocks, so it must not run on the FX thread;
+ * cancelled by interruption. Single use, by one thread.
  */
 public final class ConnectionCheck {
 
-    /** For each connection and each answer: long enough for the other side of the world. */
+    /** The connect and response timeout, long enough for an intercontinental link. */
     private static final Duration STEP_LIMIT = Duration.ofSeconds(5);
 
-    /** More members than a cluster has voters; each of them is waited for. */
+    /** Bounds the time spent probing members. Clusters normally have fewer voters. */
     private static final int MOST_MEMBERS = 9;
 
     private static final String KEYS = "/v2/keys";
@@ -60,15 +60,15 @@ public final class ConnectionCheck {
     private Endpoint endpoint;
 
     /**
-     * A check that tries the addresses in turn, until etcd responds at one.
+     * Creates a check that tries the addresses in turn until etcd responds.
      *
-     * @param progress told after each step, on the thread that checks
+     * @param progress notified after each step, on the checking thread
      */
     public ConnectionCheck(ClusterAccess access, InstantSource clock, Consumer<? super CheckResult> progress) {
         this(access, clock, progress, STEP_LIMIT);
     }
 
-    /** The same with another limit for each connection and each answer. */
+    /** Creates a check with a custom connect and response timeout. */
     ConnectionCheck(
             ClusterAccess access, InstantSource clock, Consumer<? super CheckResult> progress, Duration stepLimit) {
         this.stepLimit = stepLimit;
@@ -79,9 +79,9 @@ public final class ConnectionCheck {
     }
 
     /**
-     * Does all steps, up to the first that fails.
+     * Runs the steps, stopping at the first failure.
      *
-     * @throws InterruptedException when it was given up
+     * @throws InterruptedException if the check was cancelled
      */
     public CheckResult run() throws InterruptedException {
         try (var _ = access.hold()) {
@@ -138,7 +138,7 @@ public final class ConnectionCheck {
         }
     }
 
-    /** The connection with the address that has responded first, so that no step waits for the others again. */
+    /** Puts the responding address first, so that later steps do not wait for the others again. */
     private ClusterAccess responding() {
         return access.preferring(endpoint);
     }
@@ -222,7 +222,7 @@ public final class ConnectionCheck {
                 && unavailable.attempts().getLast().kind() == Attempt.Kind.TIMED_OUT;
     }
 
-    /** A server that wants TLS cuts a plain connection, or says so with status 400 in plain words. */
+    /** A TLS server either closes a plaintext connection or responds with a plain-text 400. */
     private ConnectionFinding versionFinding(EtcdException failure) {
         if (!endpoint.isSecure() && speaksTls()) {
             return new ConnectionFinding.TlsServer(endpoint.authority());
@@ -310,7 +310,7 @@ public final class ConnectionCheck {
         return ClientLimits.defaults().withTimeouts(stepLimit, stepLimit);
     }
 
-    /** The directory alone is asked for, without what is in it: it may hold a million keys. */
+    /** Uses HEAD to avoid downloading the directory, which may hold a million keys. */
     private boolean keysOfV2(V2Client client) throws InterruptedException {
         try {
             String start = access.startToAsk();

@@ -10,7 +10,7 @@ public final class ConnectionWriteRule implements WriteRule {
         ALLOWED,
         /** The user has asked for a read-only connection. */
         READ_ONLY,
-        /** The keys are those of a file; this state is final. */
+        /** The keys come from a snapshot file. This state is final. */
         SNAPSHOT
     }
 

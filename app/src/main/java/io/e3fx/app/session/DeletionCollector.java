@@ -13,8 +13,8 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 
 /**
- * Groups the keys that do not exist any more by their last deletion. Over a limit it drops keys of the oldest deletion, so
- * all other listed deletions are complete. Confined to one thread.
+ * Groups deleted keys by the revision that last deleted them. When a limit is exceeded, drops keys of the oldest
+ * deletion, so that all other deletions stay complete. Confined to one thread.
  */
 final class DeletionCollector {
 
@@ -24,7 +24,7 @@ final class DeletionCollector {
     private final Map<Key, DeletedKey> byKey = new HashMap<>();
     private long keyBytes;
 
-    /** The newest deletion of which keys were dropped; 0: none. */
+    /** The revision of the newest deletion that was truncated, or 0. */
     private long cutRevision;
 
     private int omittedCount;
@@ -34,7 +34,7 @@ final class DeletionCollector {
         this.maxKeyBytes = maxKeyBytes;
     }
 
-    /** Takes the next change of a key. Changes of different keys may come in any order. */
+    /** Processes the next event of a key. Events of different keys may arrive in any order. */
     void accept(Event event) {
         DeletedKey earlier = byKey.get(event.node().key());
         if (earlier != null) {

@@ -26,7 +26,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
-/** The keys of one cluster through its client. Thread-safe. */
+/** Reads and writes keys through a cluster client. Thread-safe. */
 final class EtcdKeys implements KeyAccess {
 
     private static final String INTERRUPTED = "the connection was closed by the app";
@@ -139,7 +139,7 @@ final class EtcdKeys implements KeyAccess {
             return new ReadResult.Found(reply.value(), reply.etcdIndex().orElse(0));
         } catch (EtcdException failure) {
             Problem problem = Problem.of(failure);
-            // A key with lost bytes in its name exists, but nobody can ask for it.
+            // A key whose name has lost bytes does exist, but cannot be requested by that name.
             return problem instanceof Problem.Refused(var error)
                             && error.is(ErrorCode.KEY_NOT_FOUND)
                             && !error.cause()
@@ -177,7 +177,7 @@ final class EtcdKeys implements KeyAccess {
         }
     }
 
-    /** Whether a v2 write may have caused the event; an identical write of another client is as good. */
+    /** Whether a v2 write may have caused the event. An identical write by another client also counts. */
     private static boolean isOf(Write write, Event event) {
         boolean isRemoval = event.action().isRemoval();
         return event.node().key().equals(write.key())

@@ -19,7 +19,7 @@ final class EtcdWriteProbe implements WriteProbe, AutoCloseable {
     private @Nullable V3Client client;
     private boolean isClosed;
 
-    /** The options must not name the cluster: the session's identity tracks indexes that may be those of the v2 API. */
+    /** The options must not include the session's cluster identity, because it may track v2 indexes. */
     EtcdWriteProbe(List<Endpoint> endpoints, ClientOptions options, ClusterIdentity cluster) {
         this.endpoints = endpoints;
         this.options = options;

@@ -6,7 +6,7 @@ import java.io.ByteArrayOutputStream;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Reads keys and values as format 1 of the settings and of drafts spells them. */
+/** Decodes keys and values stored in format 1 of the settings and drafts. */
 public final class Format1 {
 
     /** A byte that is not valid UTF-8 is stored as an unpaired surrogate, U+DC00 plus the byte. */

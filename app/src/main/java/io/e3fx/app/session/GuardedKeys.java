@@ -13,7 +13,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
-/** Shows the {@link KubernetesGuard} the values that are read, and asks it before each write. Thread-safe. */
+/** Passes the values that are read to the {@link KubernetesGuard}, and consults it before each write. Thread-safe. */
 final class GuardedKeys implements KeyAccess {
 
     private final KeyAccess keys;

@@ -24,12 +24,12 @@ final class Hosts {
                 || literal(host).filter(InetAddress::isLoopbackAddress).isPresent();
     }
 
-    /** Whether the host means another machine to each client. */
+    /** Whether the host is a loopback or wildcard address, whose meaning depends on the client's machine. */
     static boolean isRelative(String host) {
         return isLoopback(host) || isWildcard(host);
     }
 
-    /** Whether two endpoints are spellings of one host and port. */
+    /** Whether two endpoints denote the same host and port. */
     static boolean isSame(Endpoint a, Endpoint b) {
         return a.port() == b.port()
                 && (a.host().equalsIgnoreCase(b.host()) || isAlias(a.host(), b.host()) || isAlias(b.host(), a.host()));

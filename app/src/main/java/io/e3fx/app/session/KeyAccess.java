@@ -15,8 +15,8 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
- * Reads and writes keys of one cluster. Every method waits for the answer, so none is for the FX thread; failures are
- * values. Thread-safe.
+ * Reads and writes the keys of one cluster. Methods block, so they must not be called on the FX thread. Failures are
+ * returned, not thrown. Thread-safe.
  */
 public interface KeyAccess {
 
@@ -43,8 +43,8 @@ public interface KeyAccess {
     }
 
     /**
-     * Reads a key, or a directory, whose children it hands over as they come in, because there may be very many. May be
-     * interrupted; an exception of the listing ends the reading too, and comes out.
+     * Reads a key or a directory. Children are streamed to the listing, because there may be very many. Interruptible;
+     * an exception thrown by the listing aborts the read and propagates.
      */
     ReadResult list(Key directory, Listing listing);
 
@@ -58,7 +58,6 @@ public interface KeyAccess {
         return new Result.Done<>(Optional.empty());
     }
 
-    /** Applies one write. */
     WriteResult write(Write write);
 
     /**
@@ -79,24 +78,24 @@ public interface KeyAccess {
     }
 
     /**
-     * The same keys for a task: each request is repeated for up to a minute while the cluster is unavailable.
+     * Returns a view for tasks, which retries each request for up to a minute while the cluster is unavailable.
      *
-     * @param isGivenUp ends the waiting
+     * @param isGivenUp stops the retries
      */
     default KeyAccess persistent(BooleanSupplier isGivenUp) {
         return this;
     }
 
     /**
-     * Replaces the value if the key still has this mod revision.
+     * Replaces the value if the key still has the given mod revision.
      *
-     * @param ttl how long it shall live from now; a compare-and-swap without one makes the key permanent
+     * @param ttl the new TTL; a compare-and-swap without one makes the key permanent
      */
     default WriteResult save(Key key, Bytes value, Ttl ttl, long prevModRevision) {
         return write(new Write.Swap(key, value, ttl, Condition.prevIndex(prevModRevision)));
     }
 
-    /** Makes a key that must not exist yet. */
+    /** Creates a key that must not exist yet. */
     default WriteResult create(Key key, Bytes value, Ttl ttl) {
         return write(new Write.Create(key, value, ttl));
     }

@@ -77,7 +77,7 @@ final class KeyCounter {
             count = Optional.of(reply.value());
             countedIndex = reply.etcdIndex().orElse(changedIndex);
         } finally {
-            // A count that timed out has cost the server no less.
+            // Pause after a timeout too, because the server has still done the work.
             nextCount = afterPause(start, count.map(KeyCounter::pauseFactor).orElse(BOUNDED_PAUSE_FACTOR));
         }
     }

@@ -13,21 +13,21 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Reads all that is below a directory and keeps nothing of it, however much it is: page by page where the API can do that, or
- * else one directory after the other. Hidden keys of the v2 API are not listed. Thread-safe.
+ * Streams a subtree of any size without retaining it: page by page if the API supports that, otherwise one directory at
+ * a time. Hidden v2 keys are not listed. Thread-safe.
  */
 public final class KeyScan {
 
-    /** How the reading ended. Immutable. */
+    /** The result of a scan. Immutable. */
     public sealed interface Result {
         /**
-         * All was read.
+         * The scan completed.
          *
-         * @param refusedCount how many directories the user may not see
+         * @param refusedCount the number of directories that the user may not read
          */
         record Done(int refusedCount) implements Result {}
 
-        /** The rest could not be read. */
+        /** The scan failed before reaching the end. */
         record Failed(Problem problem) implements Result {}
     }
 
@@ -35,9 +35,9 @@ public final class KeyScan {
     private final Optional<SubtreeListing> pages;
 
     /**
-     * Reads in one of two ways.
+     * Creates a scanner.
      *
-     * @param pages absent where the API has none
+     * @param pages absent if the API does not support paging
      */
     public KeyScan(KeyAccess keys, Optional<SubtreeListing> pages) {
         this.keys = keys;
@@ -45,9 +45,10 @@ public final class KeyScan {
     }
 
     /**
-     * Reads; waits for the answers. Interruption ends it, and so does an exception of the listing, which comes out.
+     * Scans a directory. Blocks until done or interrupted. An exception thrown by the listing aborts the scan and
+     * propagates.
      *
-     * @param listing told all keys and directories; some of them come twice when a member fails
+     * @param listing receives all keys and directories, possibly with duplicates if a member fails
      */
     public Result read(Key directory, Listing listing) throws InterruptedException {
         return pages.isPresent() ? readPages(pages.get(), directory, listing) : readDirectories(directory, listing);
@@ -95,11 +96,7 @@ public final class KeyScan {
         return new Result.Done(refusedCount);
     }
 
-    /**
-     * Hands over what is in a directory.
-     *
-     * @param directories those that are in it
-     */
+    /** Forwards the children of a directory and collects its subdirectories. */
     private record Inside(Listing all, List<Key> directories) implements Listing {
 
         @Override

@@ -7,8 +7,8 @@ import java.util.OptionalLong;
 import java.util.function.Consumer;
 
 /**
- * An open keyspace, as features see it. What not every source of keys offers is an optional capability, absent by default;
- * how its keys behave is described by {@link Trait}s. Thread-safe.
+ * An open keyspace, as features see it. Capabilities that only some sources offer are optional and absent by default.
+ * {@link Trait}s describe how the keys behave. Thread-safe.
  */
 public interface KeyspaceSession extends AutoCloseable {
 
@@ -31,7 +31,6 @@ public interface KeyspaceSession extends AutoCloseable {
     /** The settings of the connection. */
     ClusterAccess access();
 
-    /** Whether this is true of the keyspace. */
     default boolean has(Trait trait) {
         return access().has(trait);
     }
@@ -64,12 +63,10 @@ public interface KeyspaceSession extends AutoCloseable {
         return Optional.empty();
     }
 
-    /** The leases. */
     default Optional<ClusterLeases> leases() {
         return Optional.empty();
     }
 
-    /** The maintenance of the members' data. */
     default Optional<ClusterMaintenance> maintenance() {
         return Optional.empty();
     }
@@ -104,7 +101,7 @@ public interface KeyspaceSession extends AutoCloseable {
         return Optional.empty();
     }
 
-    /** Requests written by hand. */
+    /** Sends raw requests that the user has typed. */
     default Optional<RawRequests> rawRequests() {
         return Optional.empty();
     }
@@ -119,7 +116,7 @@ public interface KeyspaceSession extends AutoCloseable {
         return Optional.empty();
     }
 
-    /** Whether the keys are those of a file, which never change, and not those of a cluster. */
+    /** Whether the keys come from an immutable snapshot file rather than a cluster. */
     default boolean isSnapshot() {
         return snapshot().isPresent();
     }

@@ -41,7 +41,7 @@ public final class Keyspaces implements AutoCloseable {
     private boolean isClosed;
 
     /**
-     * Connects to nothing yet.
+     * Does not connect yet.
      *
      * @param sink receives the counts when they change, on any thread; must not block
      */
@@ -50,7 +50,10 @@ public final class Keyspaces implements AutoCloseable {
         this.clock = clock;
     }
 
-    /** Opens the keyspace that the access names, in place of an earlier session of it. The caller closes the sessions. */
+    /**
+     * Returns an opener for the connection's keyspace, whose session replaces any earlier one. The caller closes the
+     * sessions.
+     */
     public KeyspaceSession.Opener opener(ClusterAccess access) {
         return (feed, members, requests) -> {
             Opened keyspace = new Opened(access, feed, members, requests);
@@ -79,7 +82,7 @@ public final class Keyspaces implements AutoCloseable {
     private synchronized void add(ApiVersion api, Opened keyspace) {
         keyspace.session.setPolling(api == shown);
         if (opened.put(api, keyspace) != null) {
-            // The user may be another one.
+            // The new session may have different credentials.
             stopCounting();
         }
     }
@@ -105,7 +108,7 @@ public final class Keyspaces implements AutoCloseable {
         try (ClusterClient client = Clients.open(access, access.options().withListener(log))) {
             KeyCounter counter = new KeyCounter(client, access.start(), clock);
             useEndpoints(client);
-            // Connects and logs in, so that neither is taken for the cost of a count.
+            // Connect and log in first, so that this time is not measured as part of a count.
             var _ = client.newestIndex(access.start());
             while (true) {
                 useEndpoints(client);
@@ -120,7 +123,7 @@ public final class Keyspaces implements AutoCloseable {
                 change(all -> all.without(api));
             }
         } catch (EtcdException _) {
-            // A port that serves only gRPC cannot be told from an outage.
+            // A port that serves only gRPC is indistinguishable from an outage.
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }

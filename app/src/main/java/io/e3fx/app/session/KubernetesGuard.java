@@ -18,13 +18,12 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.regex.Pattern;
 
 /**
- * Blocks changes of keys once a value shows that Kubernetes uses the cluster. It looks at a sample of the keyspace, at the
- * values that the watch and point reads deliver, and before a write at the keys around it. Maintenance and accounts are not
- * its concern. Thread-safe.
+ * Blocks writes to keys once a value shows that Kubernetes uses the cluster. Inspects a sample of the keyspace, the
+ * values from the watch and from point reads, and the neighbors of a key before it is written. Does not apply to
+ * maintenance or accounts. Thread-safe.
  */
 public final class KubernetesGuard {
 
-    /** What is known. */
     public enum State {
         /** No Kubernetes value has been seen. */
         IDLE,
@@ -56,10 +55,10 @@ public final class KubernetesGuard {
     private volatile boolean hasSeenAll;
 
     /**
-     * Sends nothing yet.
+     * Sends no requests yet.
      *
      * @param revisions absent for a keyspace that needs no guard
-     * @param changed is called, on any thread, when the state has changed
+     * @param changed called, on any thread, when the state has changed
      */
     public KubernetesGuard(Optional<Revisions> revisions, Runnable changed) {
         this.revisions = revisions;
@@ -80,7 +79,7 @@ public final class KubernetesGuard {
         change(State.LIFTED, State.GUARDING);
     }
 
-    /** Looks at a key's value. Does not block. */
+    /** Checks whether the key holds a Kubernetes value. Does not block. */
     public void observe(KeyNode node) {
         if (isSearching()
                 && node.value().filter(KubernetesObject::isStoredByKubernetes).isPresent()) {
@@ -118,12 +117,12 @@ public final class KubernetesGuard {
         }
     }
 
-    /** The same keys, whose writes are checked first. */
+    /** Wraps the keys so that every write is checked first. */
     public KeyAccess guard(KeyAccess keys) {
         return revisions.isEmpty() ? keys : new GuardedKeys(keys, this, false);
     }
 
-    /** The same sender, whose requests are checked first if they may change keys. */
+    /** Wraps the sender so that requests that may change keys are checked first. */
     public RawRequests guard(RawRequests sender) {
         return request -> (request.isRead() || KEYLESS.matcher(request.path()).matches()
                         ? Optional.<Problem>empty()

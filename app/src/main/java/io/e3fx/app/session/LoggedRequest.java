@@ -11,16 +11,14 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * One request that the app has sent, and how it ended. Passwords are not in it. Immutable.
+ * A request that the app has sent, and its outcome. Contains no passwords. Immutable.
  *
- * @param at when it was sent
- * @param origin the purpose
- * @param endpoint who was asked
- * @param request what was asked, without a body that was left out
- * @param body what became of its body
- * @param duration until the head of the answer was there, or it was clear that none comes
- * @param status the HTTP status; absent when there was no answer
- * @param problem why there was none
+ * @param at when the request was sent
+ * @param request the request, without its body if that was omitted
+ * @param body whether the body was retained
+ * @param duration the time until the response headers arrived or the request failed
+ * @param status the HTTP status; absent if there was no response
+ * @param problem why there was no response
  */
 public record LoggedRequest(
         Instant at,
@@ -38,23 +36,23 @@ public record LoggedRequest(
     public enum Origin {
         /** An action of the user: read, write, open. */
         ACTION,
-        /** To hear of changes. */
+        /** Watching for changes. */
         WATCH,
-        /** To look after the members, again and again. */
+        /** Periodic background polling. */
         POLL
     }
 
-    /** What became of a body. */
+    /** Whether the request body was retained in the log. */
     public enum BodyState {
-        /** There was none, or it is all there. */
+        /** The body is complete, or the request had none. */
         WHOLE,
-        /** Too large to be kept. */
+        /** The body was omitted because it is too large. */
         TOO_LARGE,
-        /** It holds a password, which is not kept. */
+        /** The body was omitted because it contains a password. */
         SECRET
     }
 
-    /** What was asked for in a line: where all requests of a kind have one path, the key stands in the body. */
+    /** Describes the request in one line. For v3, appends the key from the body, since the path does not contain it. */
     public String target() {
         Matcher key = KEY.matcher(request.bodyText().orElse(""));
         return request.path().startsWith("/v3/") && key.find()
@@ -62,12 +60,11 @@ public record LoggedRequest(
                 : request.target();
     }
 
-    /** Whether it can be sent again: it is whole. */
+    /** Whether the request was logged completely and so can be sent again. */
     public boolean isRepeatable() {
         return body == BodyState.WHOLE;
     }
 
-    /** How many characters its body has. */
     int bodyLength() {
         return request.bodyText().map(String::length).orElse(0);
     }

@@ -3,8 +3,8 @@ package io.e3fx.app.session;
 import io.e3fx.launcher.client.Bytes;
 
 /**
- * Members replace bytes that are no UTF-8 by U+FFFD when they answer: what they were can not be read, and writing the
- * answer back destroys them. Stateless.
+ * Detects lossy values. In v2 responses, members replace invalid UTF-8 with U+FFFD, so the original bytes cannot be
+ * read, and writing the value back destroys them. Stateless.
  */
 public final class LostBytes {
 
@@ -12,7 +12,7 @@ public final class LostBytes {
 
     private LostBytes() {}
 
-    /** Whether the value has characters that may stand for lost bytes. */
+    /** Whether the value contains replacement characters, which may indicate lost bytes. */
     public static boolean areIn(Bytes value) {
         return value.text().indexOf(REPLACEMENT) >= 0 && value.isText();
     }

@@ -4,9 +4,9 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * What rarely changes about a member and is expensive to read. A part that could not be read is absent.
+ * Member properties that rarely change and are expensive to read. Each is absent if it could not be read.
  *
- * @param quotaBytes its space quota; {@link Long#MAX_VALUE} if that is disabled
- * @param certificate of its client URL
+ * @param quotaBytes the space quota; {@link Long#MAX_VALUE} if disabled
+ * @param certificate the validity of the certificate presented at the client URL
  */
 public record MemberFacts(OptionalLong quotaBytes, Optional<Validity> certificate) {}

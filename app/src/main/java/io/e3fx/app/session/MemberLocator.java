@@ -14,19 +14,21 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Decides where each member is. Nothing else in the app turns an advertised URL into an address to connect to. Separate
- * clusters that were started with the same flags have equal IDs, so an ID can rule an address out, but never proves it.
- *
+ * Determines the address of each member. Nothing else in the app turns an advertised URL into an address to connect to.
+ * Separate clusters started with the same flags have equal IDs, so an ID can rule an address out, but never confirms
+ * it.
  * <ol>
- *   <li>A member that has responded at an address that the user entered is only there, also while that address is down.
- *   <li>Any other member is where the {@link AddressMap} says, or at a URL that it advertises.
- *   <li>A loopback or wildcard URL counts only if the member shares its machine with one that responds at an entered address
- *       on the host and port that it advertises: then no port mapping lies between here and that machine.
- *   <li>Once a {@link TwinCheck} has found another cluster at an advertised URL, only entered and mapped addresses count.
+ * <li>A member that has responded at an address that the user entered is contacted only there, even while that address
+ *     is down.
+ * <li>Any other member is contacted at its {@link AddressMap} entry, or at an advertised URL.
+ * <li>A loopback or wildcard URL is used only if another member on the same machine responds at an entered address that
+ *     matches its advertised host and port, which shows that ports are not remapped.
+ * <li>Once a {@link TwinCheck} has found another cluster at an advertised URL, only entered and mapped addresses are
+ *     used.
  * </ol>
  *
- * <p>Behind an SSH tunnel, entered and advertised addresses are both those of the SSH host, so the same rules hold. Used by one
- * thread.
+ * <p>Behind an SSH tunnel, both entered and advertised addresses are relative to the SSH host, so the same rules hold.
+ * Used by one thread.
  */
 final class MemberLocator {
 
@@ -36,9 +38,9 @@ final class MemberLocator {
     private static final String PROXY_ID = "0";
 
     /**
-     * Where a member is.
+     * The location of a member.
      *
-     * @param address where it responds; without a response, where it did last or where the user said that it is
+     * @param address where the member responds; otherwise its last known or user-entered address
      */
     record Location(Member member, Optional<Endpoint> address, Optional<Response> response, MemberRoute.Kind route) {}
 
@@ -87,7 +89,7 @@ final class MemberLocator {
         Optional<Endpoint> reference = Stream.concat(access.endpoints().stream(), responses.keySet().stream())
                 .filter(trusted -> round.at(trusted).isPresent())
                 .findFirst();
-        // Until an entered address responds, any member may be the one that is there.
+        // Until an entered address responds, it is unknown which member it belongs to.
         if (reference.isPresent() || !anchors.isEmpty()) {
             List<Endpoint> untried = members.stream()
                     .map(member -> new Candidates(member, candidates(member, members)))
@@ -108,7 +110,10 @@ final class MemberLocator {
         return new Round(locations, Map.copyOf(responses));
     }
 
-    /** The addresses that may be probed now. Unless members are reached where they say, each is checked for a twin first. */
+    /**
+     * Returns the addresses that may be probed now. Each must first pass the twin check, unless an entered address is
+     * also an advertised one.
+     */
     private Stream<Endpoint> admit(List<Endpoint> addresses, Optional<Endpoint> reference) throws InterruptedException {
         if (access.endpoints().stream().anyMatch(this::isAdvertised)) {
             return addresses.stream();

@@ -28,19 +28,19 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * Asks the cluster for its members, and each of them for its role and indexes, again and again. Runs on one thread of
- * its own, which asks the members side by side.
+ * Polls the member list and each member's role and indexes. Runs on its own thread and queries the members
+ * concurrently.
  */
 final class MemberPoll implements Runnable {
 
     private static final Duration PAUSE = Duration.ofMillis(500);
 
-    /** Between two rounds when nothing has happened for a while: a window that is only open should cost little. */
+    /** The interval once nothing has changed for a while, so that an idle app causes little load. */
     private static final Duration QUIET_PAUSE = Duration.ofSeconds(1);
 
     private static final int QUIET_ROUNDS = 20;
 
-    /** A bound for the lists that clusters send, because each read may try all endpoints in turn. */
+    /** Limits the discovered endpoints, because each read may try all of them in turn. */
     private static final int MOST_ENDPOINTS = 32;
 
     private final ClusterClient client;
@@ -59,11 +59,11 @@ final class MemberPoll implements Runnable {
     private volatile boolean isDenied;
 
     /**
-     * Creates it.
+     * Creates the poller.
      *
-     * @param watch is reopened when the credentials stop working, and then reports it
-     * @param sink gets the state of the members
-     * @param found gets the endpoints that may be asked, those of the access first, with the standing of the members there
+     * @param watch reopened when the credentials stop working, so that it reports the failure
+     * @param sink receives the state of the members
+     * @param found receives the usable endpoints, configured ones first, with the state of the member at each
      */
     MemberPoll(
             ClusterClient client,
@@ -159,7 +159,7 @@ final class MemberPoll implements Runnable {
         return view;
     }
 
-    /** The entered addresses, and those at which members have responded for as long as the cluster lists them. */
+    /** Covers the entered addresses, and the discovered addresses of members that the cluster still lists. */
     private Map<Endpoint, Standing> standings(ClusterView view, Round round) {
         Map<Endpoint, Standing> standings = new LinkedHashMap<>();
         Stream.concat(

@@ -11,7 +11,7 @@ import java.util.List;
  */
 public record MemberRoute(Kind kind, List<URI> advertised, Report report) {
 
-    /** The route of a member that responds where it says. */
+    /** The route of a member that responds at its advertised URL. */
     static final MemberRoute DIRECT = new MemberRoute(Kind.ADVERTISED, List.of(), Report.NONE);
 
     public MemberRoute {
@@ -20,13 +20,13 @@ public record MemberRoute(Kind kind, List<URI> advertised, Report report) {
 
     /** Which addresses are used for a member. */
     public enum Kind {
-        /** Those that it advertises, or that they are mapped to. */
+        /** The advertised URLs, or the addresses that they are mapped to. */
         ADVERTISED,
-        /** Only an address that the user entered, and that it does not advertise. */
+        /** Only an address that the user entered and that the member does not advertise. */
         ENTERED,
-        /** None: its URLs may lead to another server from here, as loopback and wildcard URLs do. */
+        /** No address: the advertised URLs may lead to another server, as loopback and wildcard URLs can. */
         AMBIGUOUS,
-        /** None: it advertises only Unix sockets, or URLs without TLS to a connection that uses TLS. */
+        /** No address: the member advertises only Unix sockets, or only http URLs while the connection uses TLS. */
         UNSUPPORTED
     }
 

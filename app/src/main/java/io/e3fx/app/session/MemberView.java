@@ -9,20 +9,18 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * One member as it was seen last. Immutable.
+ * The last observed state of a member. Immutable.
  *
- * @param id hexadecimal
- * @param name its name; the ID while it has none
- * @param clientUrl where it is known to be; present whenever it {@linkplain Standing#isUp is up}
- * @param standing its part in the cluster
- * @param raftTerm the term it is in
- * @param raftIndex what it has applied
- * @param etcdIndex the index of the newest change it has applied
- * @param latency how long it took to answer
- * @param downSince since when it does not answer
- * @param isLearner whether it replicates the log without a vote
- * @param status its database and the alarms; absent while it is down, in the v2 API, and for users who may not call Status
- * @param route how it is reached, or why it is not
+ * @param id the hexadecimal member ID
+ * @param name the name, or the ID if the member has no name yet
+ * @param clientUrl the known address; present whenever the member {@linkplain Standing#isUp is up}
+ * @param raftIndex the applied Raft index
+ * @param etcdIndex the index of the newest applied change
+ * @param latency the response time
+ * @param downSince when the member stopped responding
+ * @param status the database status and alarms; absent while the member is down, in the v2 API, and for users who may
+ *     not call Status
+ * @param route how the member is reached, or why it cannot be
  */
 public record MemberView(
         String id,
@@ -107,36 +105,35 @@ public record MemberView(
         return status.stream().mapToLong(Maintenance.Status::bytesInUse).findFirst();
     }
 
-    /** The same member with another standing. */
     MemberView with(Standing other) {
         return new MemberView(
                 id, name, clientUrl, other, raftTerm, raftIndex, etcdIndex, latency, downSince, isLearner, status,
                 route);
     }
 
-    /** What a member is at the moment. */
+    /** The current role or availability of a member. */
     public enum Standing {
         LEADER,
         FOLLOWER,
-        /** It answers, and tells only root whether it leads. */
+        /** The member responds, but reveals its role only to root. */
         UNTOLD,
-        /** It answers and knows no leader, nor does any other. */
+        /** The member responds, but no member knows a leader. */
         LEADERLESS,
-        /** It answers, but is out of touch with the leader that others have: what it tells is old. */
+        /** The member responds, but is partitioned from the leader, so its data is stale. */
         ISOLATED,
-        /** It does not respond, and nothing suggests that it is running. */
+        /** The member does not respond, and nothing suggests that it is running. */
         DOWN,
-        /** It cannot be reached from this computer, but is running or may be. */
+        /** The member cannot be reached from this computer, but may be running. */
         UNREACHABLE,
-        /** It was added and never started. */
+        /** The member was added but never started. */
         UNSTARTED;
 
-        /** Whether it answers. */
+        /** Whether the member responds. */
         public boolean isUp() {
             return isInTouch() || this == LEADERLESS || this == ISOLATED;
         }
 
-        /** Whether it leads or follows a leader, as far as it tells, so that what it tells is new. */
+        /** Whether the member appears to be the leader or connected to it, so that its data is current. */
         public boolean isInTouch() {
             return this == LEADER || this == FOLLOWER || this == UNTOLD;
         }

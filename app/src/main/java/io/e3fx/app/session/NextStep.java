@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** What a user can do about an error of etcd. The text of each is {@code problem.step.NAME}. */
+/** The suggested remedy for an etcd error. The text of each is {@code problem.step.NAME}. */
 enum NextStep {
     ENTER_KEY(Set.of(), "key is not provided"),
     CREATE_KEY(Set.of(), "etcdserver: key not found"),
@@ -74,7 +74,10 @@ enum NextStep {
         this.phrases = List.of(phrases);
     }
 
-    /** The step for an error. The message counts first, because the client gives several v3 errors the same v2 code. */
+    /**
+     * Returns the step for an error. The message takes precedence, because the client gives several v3 errors the same
+     * v2 code.
+     */
     static NextStep of(EtcdError error) {
         return of(error.message())
                 .or(() -> Stream.of(values())

@@ -19,13 +19,13 @@ import java.util.Optional;
  */
 public final class PastKeys {
 
-    /** The newest changes that are kept; nobody reads a longer list. */
+    /** Limits a result to the newest changes; a longer list would be impractical to read. */
     private static final SubtreeReader.Bounds KEPT = new SubtreeReader.Bounds(10_000, 16L << 20);
 
     /** How many deleted keys are listed; each takes about 200 bytes plus its name. */
     public static final int MAX_DELETED_KEYS = 250_000;
 
-    /** The total size of their names. */
+    /** The maximum total size of the listed key names. */
     public static final int MAX_DELETED_KEY_MIB = 32;
 
     /**
@@ -41,14 +41,14 @@ public final class PastKeys {
         }
     }
 
-    /** The changes, or why there are none. Immutable. */
+    /** The result of reading the history. Immutable. */
     public sealed interface Changes {
         /**
-         * It was read.
+         * The changes that were found.
          *
          * @param changes newest first
          * @param coverage the revisions that were searched
-         * @param isCut whether older changes are left out: there were too many
+         * @param isCut whether older changes were omitted because of a limit
          */
         record Found(List<Event> changes, Coverage coverage, boolean isCut) implements Changes {
             public Found {
@@ -56,20 +56,21 @@ public final class PastKeys {
             }
         }
 
-        /** It could not be read. */
         record Failed(Problem problem) implements Changes {}
     }
 
     private final KeyAccess keys;
     private final KeyHistory history;
 
-    /** Creates it. */
     public PastKeys(KeyAccess keys, KeyHistory history) {
         this.keys = keys;
         this.history = history;
     }
 
-    /** The versions of a key, newest first, without the values before. The last is the one that the searched revisions begin with. */
+    /**
+     * Returns the versions of a key, newest first, without previous values. The last one is the version at the start of
+     * the searched revisions.
+     */
     public Changes versions(Key key, long maxRevisions) throws InterruptedException {
         Newest<Long> newest = new Newest<>();
         try {

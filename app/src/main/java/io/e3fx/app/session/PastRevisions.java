@@ -5,13 +5,13 @@ public interface PastRevisions {
 
     /** Whether a revision can be read. Immutable. */
     sealed interface Availability {
-        /** It can be read until the cluster compacts it. */
+        /** The revision is readable until the cluster compacts it. */
         record Available(long currentRevision) implements Availability {}
 
-        /** It was compacted; the oldest revision is the first that can still be read. */
+        /** The revision was compacted. {@code oldestRevision} is the first that is still readable. */
         record Compacted(long oldestRevision, long currentRevision) implements Availability {}
 
-        /** The cluster has not reached it. */
+        /** The cluster has not reached the revision yet. */
         record Future(long currentRevision) implements Availability {}
     }
 

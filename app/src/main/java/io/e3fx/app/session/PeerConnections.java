@@ -11,8 +11,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Finds out from a member's metrics which peers it is connected to. They are large, so they are read only while a member is
- * silent, and at growing intervals. Used by one thread.
+ * Determines from a member's metrics which peers it is connected to. Metrics are large, so they are read only while a
+ * member is unresponsive, and with backoff. Used by one thread.
  */
 final class PeerConnections {
 
@@ -25,7 +25,7 @@ final class PeerConnections {
     @FunctionalInterface
     interface Metrics {
 
-        /** Absent if the member does not serve them. */
+        /** Returns the metrics; absent if the member does not serve them. */
         Optional<String> read(Endpoint member) throws InterruptedException;
     }
 

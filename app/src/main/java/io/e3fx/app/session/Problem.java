@@ -11,13 +11,13 @@ import io.e3fx.launcher.client.UnexpectedReplyException;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Why a request failed, by what can be done about it. Immutable. */
+/** The reason why a request failed, classified by its remedy. Immutable. */
 public sealed interface Problem {
 
-    /** The technical part, for people who want it: addresses and what they answered. */
+    /** Returns technical details, such as the addresses tried and their responses. */
     String details();
 
-    /** A member refused by the rules of the API. */
+    /** A member rejected the request with an API error. */
     record Refused(EtcdError error) implements Problem {
         @Override
         public String details() {
@@ -25,13 +25,13 @@ public sealed interface Problem {
         }
     }
 
-    /** No member could be reached; surely nothing was changed. */
+    /** No member could be reached. Nothing was changed. */
     record Unreachable(String details) implements Problem {}
 
-    /** Members answer, but no majority of them is in touch, so the cluster can not decide; surely nothing was changed. */
+    /** Members respond, but the cluster has no quorum. Nothing was changed. */
     record NoQuorum(String details) implements Problem {}
 
-    /** Another cluster than that of the connection answers; surely nothing was changed. */
+    /** The response came from a different cluster than expected. Nothing was changed. */
     record OtherCluster(String details) implements Problem {}
 
     /** The cluster is at an earlier index than before, as after a restore. The connection can no longer be used. */
@@ -42,16 +42,16 @@ public sealed interface Problem {
         }
     }
 
-    /** Something answered, but not as the v2 API does. */
+    /** The server's response is not a valid etcd response. */
     record NotEtcd(int httpStatus, String details) implements Problem {}
 
     /** The app itself has thrown an exception. */
     record Defect(String details) implements Problem {}
 
-    /** A write was sent and not answered: it may have happened. */
+    /** A write was sent but got no response, so it may have been applied. */
     record Unknown(String details) implements Problem {}
 
-    /** What the exception of the client means here. */
+    /** Classifies a client exception. */
     static Problem of(EtcdException exception) {
         return switch (exception) {
             case RefusedException refused -> new Refused(refused.error());

@@ -8,12 +8,11 @@ import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Says a {@link Problem} in one sentence with a next step. Immutable. */
+/** Describes a {@link Problem} to the user and suggests a next step. Immutable. */
 public final class ProblemTexts implements Function<Problem, String> {
 
-    /** Looks up a text by its name and fills its places. */
+    /** Looks up a localized message and fills in its arguments. */
     public interface Lookup {
-        /** The text. */
         String get(String name, Object... arguments);
     }
 
@@ -24,7 +23,6 @@ public final class ProblemTexts implements Function<Problem, String> {
 
     private final Lookup texts;
 
-    /** Sentences in the language of these texts. */
     public ProblemTexts(Lookup texts) {
         this.texts = texts;
     }

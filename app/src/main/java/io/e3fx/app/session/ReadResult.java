@@ -9,17 +9,16 @@ public sealed interface ReadResult {
      * The key or directory exists.
      *
      * @param node the key, or the directory with its children
-     * @param etcdIndex the index of the newest change that the answering member had applied
+     * @param etcdIndex the index of the newest change that the responding member had applied
      */
     record Found(KeyNode node, long etcdIndex) implements ReadResult {}
 
     /**
      * There is no such key or directory.
      *
-     * @param etcdIndex as of {@link Found}
+     * @param etcdIndex as in {@link Found}
      */
     record Missing(long etcdIndex) implements ReadResult {}
 
-    /** Reading failed. */
     record Failed(Problem problem) implements ReadResult {}
 }

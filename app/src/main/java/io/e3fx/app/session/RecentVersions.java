@@ -21,13 +21,13 @@ public record RecentVersions(List<KeyNode> versions, End end) {
     /** No further version is read once the values have this total size. */
     static final long MAX_VALUE_BYTES = 1L << 20;
 
-    /** What comes before the oldest version. */
+    /** The reason why no older version is listed. */
     public enum End {
-        /** Nothing: it created the key. */
+        /** The oldest listed version created the key. */
         CREATED,
-        /** Versions beyond the limits. */
+        /** Older versions exceed the limits. */
         LIMIT,
-        /** Versions that have not been read yet. */
+        /** Older versions have not been read yet. */
         PENDING,
         COMPACTED,
         FAILED
@@ -42,7 +42,10 @@ public record RecentVersions(List<KeyNode> versions, End end) {
         return limited(List.of(current));
     }
 
-    /** Continues with this version if it is the newest one or its successor, and otherwise starts over. */
+    /**
+     * Updates the history with the key's current version. Starts over unless that is the newest known version or its
+     * direct successor.
+     */
     public RecentVersions then(KeyNode current) {
         KeyNode newest = versions.getFirst();
         if (!newest.key().equals(current.key()) || newest.createRevision() != current.createRevision()) {

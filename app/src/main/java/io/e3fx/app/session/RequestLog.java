@@ -9,10 +9,10 @@ import java.time.InstantSource;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** Turns what a client tells of its requests into {@link LoggedRequest}s, without what is secret. Thread-safe. */
+/** Converts a client's request notifications to {@link LoggedRequest}s, masking passwords. Thread-safe. */
 final class RequestLog implements RequestListener {
 
-    /** A longer body is not kept: a value of 1 MiB in each of a thousand lines would be a gigabyte. */
+    /** Longer bodies are omitted: a thousand log entries with a 1 MiB value each would take a gigabyte. */
     static final int LONGEST_BODY = 256 * 1024;
 
     private final LoggedRequest.Origin origin;
@@ -20,9 +20,9 @@ final class RequestLog implements RequestListener {
     private final Consumer<? super LoggedRequest> sink;
 
     /**
-     * Creates it for one client.
+     * Creates the log for one client.
      *
-     * @param origin the purpose of its requests, except for watches, and for polls that only find a member
+     * @param origin the purpose of the client's requests, other than watches and quorum checks
      */
     RequestLog(LoggedRequest.Origin origin, InstantSource clock, Consumer<? super LoggedRequest> sink) {
         this.origin = origin;

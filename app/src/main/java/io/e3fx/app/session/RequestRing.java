@@ -8,25 +8,25 @@ import java.util.Deque;
 import java.util.List;
 
 /**
- * The newest requests, as many as may be kept. The members are asked many times a second, so polls have a place of their
- * own: they never push out what somebody did. Not thread-safe.
+ * A bounded buffer of recent requests. Polls are frequent, so they are stored separately and never evict user actions.
+ * Not thread-safe.
  */
 public final class RequestRing {
 
-    /** What a person may want to look back at: about an hour of brisk work. */
+    /** About an hour of intensive use. */
     static final int MOST = 1000;
 
-    /** Half a minute of the members of a usual cluster. */
+    /** About half a minute of polling a typical cluster. */
     static final int MOST_POLLS = 300;
 
-    /** Characters of all bodies together: what a desktop does not feel. */
+    /** The total length of all retained bodies; negligible memory on a desktop. */
     static final long MOST_BODY_CHARACTERS = 8L << 20;
 
     private final Deque<LoggedRequest> actions = new ArrayDeque<>();
     private final Deque<LoggedRequest> polls = new ArrayDeque<>();
     private long bodyCharacters;
 
-    /** Adds what came, and drops the oldest that are too many. */
+    /** Adds the requests and evicts the oldest ones beyond the limits. */
     public void addAll(Collection<LoggedRequest> requests) {
         for (LoggedRequest request : requests) {
             if (request.origin() == LoggedRequest.Origin.POLL) {
@@ -44,19 +44,18 @@ public final class RequestRing {
         }
     }
 
-    /** Forgets all. */
     public void clear() {
         actions.clear();
         polls.clear();
         bodyCharacters = 0;
     }
 
-    /** The kept ones without polls, the newest first. */
+    /** Returns the retained requests except polls, newest first. */
     public List<LoggedRequest> actions() {
         return List.copyOf(actions.reversed());
     }
 
-    /** All kept ones, the newest first. */
+    /** Returns all retained requests, newest first. */
     public List<LoggedRequest> all() {
         List<LoggedRequest> all = new ArrayList<>(actions);
         all.addAll(polls);

@@ -2,22 +2,20 @@ package io.e3fx.app.session;
 
 import io.e3fx.launcher.client.EtcdException;
 
-/** The answer to a question, or why there is none. Immutable. */
+/** The value that a request returned, or the reason why it failed. Immutable. */
 public sealed interface Result<T> {
 
-    /** An answer. */
     record Done<T>(T value) implements Result<T> {}
 
-    /** No answer. */
     record Failed<T>(Problem problem) implements Result<T> {}
 
-    /** A question to the cluster. */
+    /** A request to the cluster. */
     interface Question<T> {
-        /** Asks it and waits for the answer. */
+        /** Sends the request and waits for the response. */
         T ask() throws EtcdException, InterruptedException;
     }
 
-    /** Asks. */
+    /** Runs a request and converts a client exception to a failed result. */
     static <T> Result<T> of(Question<T> question) throws InterruptedException {
         try {
             return new Done<>(question.ask());

@@ -17,7 +17,7 @@ import io.e3fx.launcher.client.v3.ValueSample;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** The reads that only a keyspace with revisions and transactions has. They block. Thread-safe. */
+/** Blocking reads that require revisions and transactions, and so the v3 API. Thread-safe. */
 public final class Revisions {
 
     private final Transactional transactions;
@@ -30,7 +30,7 @@ public final class Revisions {
         this.retries = retries;
     }
 
-    /** Lists a key, or a directory with all its keys, in pages, and returns whether there is anything. */
+    /** Lists a key or a whole subtree in pages, and returns whether the path exists. */
     Result<Boolean> listWhole(Key path, Listing listing) throws InterruptedException {
         return Result.of(() -> retries.read(() -> {
             try {
@@ -50,7 +50,6 @@ public final class Revisions {
         return Result.of(() -> retries.read(pages::unreadable));
     }
 
-    /** Whether a lease exists. */
     public Result<Boolean> hasLease(long lease) throws InterruptedException {
         return Result.of(() -> retries.read(() -> transactions.hasLease(lease)));
     }

@@ -6,18 +6,18 @@ import io.e3fx.launcher.client.v2.V2Client;
 import java.time.Duration;
 import java.util.Optional;
 
-/** The result of a request that was sent by hand. Immutable. */
+/** The result of a raw request. Immutable. */
 public sealed interface RunResult {
 
-    /** A member answered, whatever that was. */
+    /** A member responded, with any HTTP status. */
     record Answered(RawReply reply, Duration duration) implements RunResult {
 
-        /** The event in an answer of the v2 API; absent when the request was not for a key. */
+        /** Returns the event in a v2 response; absent if the request was not for a key. */
         public Optional<Event> event() {
             return V2Client.event(reply);
         }
     }
 
-    /** There was no answer. */
+    /** No response was received. */
     record NotAnswered(Problem problem) implements RunResult {}
 }

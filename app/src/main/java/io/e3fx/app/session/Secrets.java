@@ -4,7 +4,7 @@ import io.e3fx.launcher.client.http.RawRequest;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** Takes passwords out of what is shown and kept. Stateless. */
+/** Masks passwords in requests that are displayed or stored. Stateless. */
 public final class Secrets {
 
     private static final Pattern USERS = Pattern.compile("/v[23]/auth/.*");
@@ -12,7 +12,7 @@ public final class Secrets {
 
     private Secrets() {}
 
-    /** The request with stars in the place of a password. */
+    /** Returns the request with any password replaced by asterisks. */
     public static RawRequest masked(RawRequest request) {
         if (request.body().isPresent() && request.body().get() instanceof RawRequest.Body.Json json) {
             return new RawRequest(

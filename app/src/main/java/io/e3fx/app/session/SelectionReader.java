@@ -15,10 +15,10 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 
-/** Streams keys, and directories with all below them, and reports what the user may not read. Thread-safe. */
+/** Streams selected keys and subtrees, and reports the ranges that the user may not read. Thread-safe. */
 public final class SelectionReader {
 
-    /** Receives the keys on the reading thread. An exception ends the reading and is rethrown. */
+    /** Receives the keys on the reading thread. An exception aborts the read and propagates. */
     public interface Sink {
         /** A key with its value and TTL. */
         void key(KeyNode node);
@@ -47,14 +47,14 @@ public final class SelectionReader {
     }
 
     /**
-     * Whether it reads at one revision, in the order of the keys. Otherwise it reads the keys of a directory, then its
+     * Whether keys are read at a single revision, in key order. Otherwise a directory's keys come first, then its
      * subdirectories from last to first.
      */
     public boolean hasRevisions() {
         return pages.isPresent();
     }
 
-    /** Reads, and returns the revision if there is one. Blocks. */
+    /** Streams the selection to the sink, and returns the revision of the read, if any. Blocks. */
     public Result<OptionalLong> read(List<Key> selection, Sink sink) throws InterruptedException {
         if (pages.isPresent()) {
             Response response = new Response(sink);

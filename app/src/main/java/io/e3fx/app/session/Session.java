@@ -28,7 +28,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * One connection to a cluster: its keys, its watch and the state of its members. Owns its threads and ends them at
+ * One connection to a cluster: its keys, its watch and the state of its members. Owns its threads and stops them in
  * {@link #close()}. Thread-safe.
  */
 public final class Session implements KeyspaceSession, RawRequests {
@@ -53,12 +53,12 @@ public final class Session implements KeyspaceSession, RawRequests {
     private final SshTunnel.Hold tunnel;
 
     /**
-     * Creates it; {@link #start()} connects. The session calls the listeners on threads of its own.
+     * Creates a session, which does not connect until {@link #start()}. Listeners are called on the session's threads.
      *
-     * @param access where the cluster is; other members are used where a {@link MemberLocator} finds them
-     * @param feed gets the updates of the watch
-     * @param members gets the state of the members
-     * @param requests gets each request
+     * @param access the connection settings; a {@link MemberLocator} discovers the other members
+     * @param feed receives watch updates
+     * @param members receives the state of the members
+     * @param requests receives each request
      */
     public Session(
             ClusterAccess access,
@@ -68,7 +68,7 @@ public final class Session implements KeyspaceSession, RawRequests {
         this(access, feed, members, requests, _ -> {});
     }
 
-    /** The same, with a listener for the standings that each poll of the members finds. */
+    /** Creates a session that also reports the state of each endpoint after every member poll. */
     Session(
             ClusterAccess access,
             Consumer<? super WatchUpdate> feed,
@@ -280,7 +280,9 @@ public final class Session implements KeyspaceSession, RawRequests {
         watch.restart();
     }
 
-    /** Asks members that are out of touch with the leader only when all are, because their answers are old. */
+    /**
+     * Members that are not connected to the leader return stale data, so they are used only if no member is connected.
+     */
     void use(Map<Endpoint, Standing> standings) {
         List<Endpoint> inTouch = standings.entrySet().stream()
                 .filter(entry -> entry.getValue().isInTouch())

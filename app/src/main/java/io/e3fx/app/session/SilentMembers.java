@@ -18,8 +18,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Decides whether members that do not respond are down or only unreachable from here, by what a member that does respond knows
- * of them. Used by one thread.
+ * Classifies unresponsive members as down or merely unreachable, based on what a responding member reports about them.
+ * Used by one thread.
  */
 final class SilentMembers {
 
@@ -65,7 +65,7 @@ final class SilentMembers {
         return views;
     }
 
-    /** A follower names a leader that has died until its election timeout, so a closed connection counts more. */
+    /** A follower reports a dead leader until its election timeout, so a closed connection takes precedence. */
     private static Report report(Member member, Optional<String> leaderId, Optional<Set<String>> connected) {
         if (connected.filter(ids -> !ids.contains(member.id())).isPresent()) {
             return Report.DISCONNECTED;
@@ -85,7 +85,7 @@ final class SilentMembers {
             case LEADER, CONNECTED -> false;
             // A witness without a leader may be the one that is cut off.
             case DISCONNECTED -> isWitnessInTouch || wasProbed;
-            // Silence at an address that has never worked says nothing about the member.
+            // No response at an address that has never worked is no evidence that the member is down.
             case NONE -> location.address().isPresent();
         };
         return isDown ? Standing.DOWN : Standing.UNREACHABLE;

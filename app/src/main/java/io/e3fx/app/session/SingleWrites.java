@@ -17,9 +17,9 @@ import java.util.function.Consumer;
 import java.util.stream.Gatherers;
 
 /**
- * Applies a mutation without transactions, as the v2 API needs it: it creates the directories, sends the first write of every
- * group, then the second, and removes the directories. A group ends with its first failure. So everything is copied before
- * anything is deleted, and a moved value is always in at least one place. Used once.
+ * Applies a mutation without transactions, for the v2 API. Creates the directories, sends the first write of every
+ * group, then the second, and finally removes directories. A group stops at its first failure. Everything is therefore
+ * copied before anything is deleted, and a moved value always exists in at least one place. Single use.
  */
 public final class SingleWrites {
 
@@ -41,10 +41,10 @@ public final class SingleWrites {
     private final Set<Key> occupied = ConcurrentHashMap.newKeySet();
 
     /**
-     * Prepares it.
+     * Sends no requests yet.
      *
-     * @param keys for reading
-     * @param writer sends a write of the group with this index
+     * @param keys used only for reads
+     * @param writer sends one write, given the index of its group
      */
     public SingleWrites(
             KeyAccess keys,

@@ -90,7 +90,7 @@ record SnapshotDownload(Maintenance maintenance, Path file, Monitor monitor) {
         }
     }
 
-    /** Returns false if it was cancelled. */
+    /** Returns false if the download was cancelled. */
     private boolean download(MemberView member, Path target) throws EtcdException, IOException, InterruptedException {
         try (AtomicFile partial = AtomicFile.open(target)) {
             OutputStream out = partial.out();

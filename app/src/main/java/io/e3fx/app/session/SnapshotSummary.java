@@ -4,14 +4,14 @@ import io.e3fx.snapshot.LaterWrites;
 import java.nio.file.Path;
 
 /**
- * What identifies an open snapshot.
+ * Describes an open snapshot.
  *
  * @param path the file or data directory that was opened
- * @param compactedRevision 0 if it was never compacted
- * @param databaseBytes uncompressed, with free pages
- * @param keyCount at its revision
- * @param hasHash whether it has a SHA-256, which was verified
- * @param laterWrites what it lacks of its member's WAL
+ * @param compactedRevision 0 if the store was never compacted
+ * @param databaseBytes the uncompressed size, including free pages
+ * @param keyCount the number of keys at the snapshot's revision
+ * @param hasHash whether the file has a SHA-256, which was verified
+ * @param laterWrites writes in the member's WAL that the database lacks
  */
 public record SnapshotSummary(
         Path path,

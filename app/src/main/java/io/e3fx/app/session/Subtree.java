@@ -5,12 +5,11 @@ import io.e3fx.launcher.client.KeyRange;
 import java.util.List;
 
 /**
- * A key, or a directory with all that is listed below it, as it was read directory by directory. Hidden keys are not in
- * it. Immutable.
+ * A key, or a directory with all its descendants. Excludes hidden v2 keys. Immutable.
  *
- * @param nodes directories before what is in them, all without their children; first the one that was asked for
- * @param unreadable the parts of it that the user may not read; keys may exist there
- * @param omitsHiddenKeys whether it was listed by the v2 API
+ * @param nodes a flat list that starts with the requested path, with directories before their contents
+ * @param unreadable the ranges that the user may not read, which may contain more keys
+ * @param omitsHiddenKeys whether the subtree was listed by the v2 API
  */
 public record Subtree(List<KeyNode> nodes, List<KeyRange> unreadable, boolean omitsHiddenKeys) {
     public Subtree {
@@ -18,27 +17,25 @@ public record Subtree(List<KeyNode> nodes, List<KeyRange> unreadable, boolean om
         unreadable = List.copyOf(unreadable);
     }
 
-    /** A subtree that was read whole. */
+    /** Creates a subtree with no unreadable or hidden parts. */
     public Subtree(List<KeyNode> nodes) {
         this(nodes, List.of(), false);
     }
 
-    /** How many keys. */
     public int keyCount() {
         return (int) nodes.stream().filter(node -> !node.isDirectory()).count();
     }
 
-    /** How many directories, the one that was asked for among them. */
+    /** Counts the directories, including the top one. */
     public int directoryCount() {
         return nodes.size() - keyCount();
     }
 
-    /** How large the values are together. */
     public long valueBytes() {
         return nodes.stream().mapToLong(Subtree::valueBytes).sum();
     }
 
-    /** How large the value is, in UTF-8; nothing for a directory. */
+    /** Returns the size of the node's value; 0 for a directory. */
     public static long valueBytes(KeyNode node) {
         return node.value().map(value -> (long) value.size()).orElse(0L);
     }

@@ -18,10 +18,10 @@ import java.util.function.IntConsumer;
 public final class SubtreeReader {
 
     /**
-     * How much is read at most.
+     * Limits on a read.
      *
-     * @param maxNodes keys and directories
-     * @param maxValueBytes of all values together
+     * @param maxNodes the maximum number of keys and directories
+     * @param maxValueBytes the maximum total size of the values
      */
     public record Bounds(int maxNodes, long maxValueBytes) {
         public Bounds {
@@ -31,42 +31,38 @@ public final class SubtreeReader {
         }
     }
 
-    /** The result of the reading. Immutable. */
     public sealed interface Result {
-        /** All that is listed. */
         record Read(Subtree subtree) implements Result {}
 
         /**
-         * More than the bounds allow.
+         * The subtree exceeds the bounds.
          *
-         * @param nodesSoFar how many nodes were seen until then
+         * @param nodesSoFar the number of nodes seen before the read stopped
          */
         record TooLarge(int nodesSoFar) implements Result {}
 
-        /** There is nothing of that name. */
+        /** The key or directory does not exist. */
         record Missing() implements Result {}
 
         /** A directory could not be read. */
         record Failed(Problem problem) implements Result {}
 
-        /** The reading was cancelled. */
         record Cancelled() implements Result {}
     }
 
     private final KeyAccess keys;
     private final Bounds bounds;
 
-    /** Reads no more than this. */
     public SubtreeReader(KeyAccess keys, Bounds bounds) {
         this.keys = keys;
         this.bounds = bounds;
     }
 
     /**
-     * Reads; waits for the answers.
+     * Reads the subtree at a path. Blocks.
      *
-     * @param isCancelled asked before each request and while an answer comes in
-     * @param progress told how many nodes are read
+     * @param isCancelled checked before each request and while a response is being received
+     * @param progress receives the number of nodes read so far
      */
     public Result read(Key path, BooleanSupplier isCancelled, IntConsumer progress) {
         return keys.revisions()
@@ -125,7 +121,7 @@ public final class SubtreeReader {
                     return new Result.Missing();
                 }
                 case ReadResult.Missing _ -> {
-                    // Removed while its neighbours were read: it is not there to be counted.
+                    // The directory was deleted after its parent was listed.
                     nodes.removeIf(node -> node.key().equals(next));
                 }
                 case ReadResult.Failed failed -> {
@@ -152,7 +148,7 @@ public final class SubtreeReader {
         return new Result.Read(new Subtree(nodes, List.of(), nodes.getFirst().isDirectory()));
     }
 
-    /** Ends the reading of a directory in its midst. */
+    /** Aborts a listing. */
     private static final class Enough extends RuntimeException {
         private static final long serialVersionUID = 1;
 
@@ -161,7 +157,7 @@ public final class SubtreeReader {
         }
     }
 
-    /** The nodes of one listing, as long as they are within the bounds. */
+    /** Collects the nodes of one listing, and aborts it when the bounds are exceeded. */
     private final class Inside implements Listing {
         private final BooleanSupplier isCancelled;
         private final IntConsumer progress;

@@ -24,14 +24,14 @@ import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 
-/** Shakes hands over TLS and, when that fails, looks at the server's certificate to say why. Thread-safe. */
+/** Performs a TLS handshake and, if it fails, inspects the server's certificate to find the cause. Thread-safe. */
 final class TlsProbe {
 
     private static final int DNS_NAME = 2;
     private static final int IP_ADDRESS = 7;
     private static final String HTTP = "HTTP/";
 
-    /** A refusal is under way already when the handshake ends; a server that is content stays silent. */
+    /** A short wait suffices: a server sends its rejection right after the handshake, and nothing if it accepts. */
     private static final int REFUSAL_MILLIS = 150;
 
     private final Optional<SSLContext> context;
@@ -40,10 +40,10 @@ final class TlsProbe {
     private final InstantSource clock;
 
     /**
-     * A probe.
+     * Creates a probe.
      *
-     * @param access has the certificates and the tunnel
-     * @param limit for each wait
+     * @param access provides the certificates and the tunnel
+     * @param limit the connect and read timeout
      */
     TlsProbe(ClusterAccess access, Duration limit, InstantSource clock) {
         this.context = access.tls().map(ClusterAccess.Tls::context);
@@ -61,7 +61,7 @@ final class TlsProbe {
         record Not(ConnectionFinding finding) implements Outcome {}
     }
 
-    /** Shakes hands as the client will. */
+    /** Performs a handshake with the same settings as the client. */
     Outcome probe(Endpoint endpoint) {
         String host = host(endpoint);
         try {
@@ -104,7 +104,7 @@ final class TlsProbe {
         }
     }
 
-    /** The host as names in certificates are written: without the brackets of IPv6. */
+    /** Returns the host as it appears in certificates, without IPv6 brackets. */
     static String host(Endpoint endpoint) {
         String host = endpoint.host();
         return host.startsWith("[") ? host.substring(1, host.length() - 1) : host;
@@ -135,7 +135,7 @@ final class TlsProbe {
         }
     }
 
-    /** Some servers take a greeting of TLS for the beginning of a line, and wait for its end. */
+    /** Some plaintext servers treat a TLS ClientHello as the start of a request line and wait for the rest. */
     private boolean speaksPlain(Endpoint endpoint) {
         int millis = Math.toIntExact(limit.toMillis());
         try (Socket plain = connect(endpoint)) {
@@ -192,7 +192,7 @@ final class TlsProbe {
         }
     }
 
-    /** In TLS 1.3 a server says only after the handshake that it wants a certificate of the client. */
+    /** In TLS 1.3, the server rejects a missing or invalid client certificate only after the handshake. */
     private static void waitForRefusal(SSLSocket socket) throws IOException {
         socket.setSoTimeout(REFUSAL_MILLIS);
         socket.getOutputStream().flush();
@@ -219,12 +219,12 @@ final class TlsProbe {
                 }
             }
         } catch (CertificateParsingException _) {
-            // The subject is enough.
+            // Fall back to the subject.
         }
         return names.isEmpty() ? List.of(certificate.getSubjectX500Principal().getName()) : List.copyOf(names);
     }
 
-    /** To look at a certificate that is not trusted; nothing is sent over such a connection. */
+    /** Used only to inspect an untrusted certificate; no data is sent over the connection. */
     private static SSLContext trustingAll() throws IOException {
         return new TlsFiles(Optional.empty(), Optional.empty(), Optional.empty(), TlsFiles.Check.OFF).context();
     }

@@ -12,24 +12,24 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The requests that change how long a key or directory lives. Those of keys compare the index that was read; v2 lets
- * nothing be compared of a directory. Stateless.
+ * Builds the writes that change a TTL. Writes to keys are guarded by the mod revision that was read; v2 cannot guard
+ * writes to directories. Stateless.
  */
 public final class TtlRequests {
 
     private static final Duration SHORTEST = Duration.ofSeconds(1);
 
-    /** Each is a round trip while the user waits for a dialog, and a search can select 10,000 keys. */
+    /** Each path costs a round trip while the user waits for a dialog, and a search can select 10,000 keys. */
     static final int MAX_PROBED_PATHS = 50;
 
     private TtlRequests() {}
 
-    /** Sets the time to live, and tells the watchers. */
+    /** Sets the TTL and notifies watchers. */
     public static Write set(KeyNode node, Duration time) {
         return withTtl(node, Ttl.of(time));
     }
 
-    /** Sets the time to live; no watcher is told. */
+    /** Sets the TTL without notifying watchers. */
     public static Write refresh(KeyNode node, Duration time) {
         return new Write.Refresh(
                 node.key(),
@@ -37,12 +37,12 @@ public final class TtlRequests {
                 node.isDirectory() ? Optional.empty() : Optional.of(same(node)));
     }
 
-    /** Gives the key an existing lease. */
+    /** Attaches the key to an existing lease. */
     public static Write putOn(long lease, KeyNode node) {
         return withTtl(node, new Ttl.OnLease(lease));
     }
 
-    /** Ends the time to live. */
+    /** Removes the TTL. */
     public static Write remove(KeyNode node) {
         return withTtl(node, Ttl.NONE);
     }
@@ -55,9 +55,9 @@ public final class TtlRequests {
     }
 
     /**
-     * What is known about the TTLs and leases of a selection.
+     * Whether a selection contains expiring keys.
      *
-     * @param first the first key found that has one
+     * @param first the first key found with a TTL or lease
      * @param hasUnread whether some paths were not read
      */
     public record Expiring(Optional<KeyNode> first, boolean hasUnread) {
@@ -84,8 +84,8 @@ public final class TtlRequests {
     }
 
     /**
-     * Whether a request that tells the watchers would destroy bytes: it sends the value again, as it was shown. A
-     * refresh leaves it to the cluster.
+     * Whether setting the TTL could corrupt the value by writing back its lossy form. A refresh is safe, because it
+     * does not send the value.
      */
     public static boolean sendsLostBytes(KeyNode node) {
         return node.value().filter(LostBytes::areIn).isPresent();

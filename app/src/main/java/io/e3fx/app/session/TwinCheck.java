@@ -13,7 +13,7 @@ interface TwinCheck {
         /** Nothing responds at the address, so the check must be repeated. */
         SILENT,
         TWIN,
-        /** No difference was found, or none could be looked for. */
+        /** No difference was found, or the check was not possible. */
         PLAUSIBLE
     }
 

@@ -101,13 +101,13 @@ final class WatchLoop implements Runnable, AutoCloseable {
         }
     }
 
-    /** Opens the watch again, perhaps at another member, and also if it is suspended. */
+    /** Reopens the watch, possibly at another member, even if it is suspended. */
     void restart() {
         restarts.release();
         closeStream();
     }
 
-    /** Whether the cluster has denied the watch, so that nothing should send the credentials again unasked. */
+    /** Whether the cluster has denied the watch, in which case the credentials must not be resent automatically. */
     boolean isSuspended() {
         return isSuspended;
     }
@@ -121,9 +121,9 @@ final class WatchLoop implements Runnable, AutoCloseable {
     }
 
     /**
-     * Leaves the member that is watched when it is out of touch with the leader: what it tells is old.
+     * Closes the watch if its member has lost contact with the leader, because its data is then stale.
      *
-     * @param standings of the members at the addresses that may be asked
+     * @param standings the state of the member at each usable endpoint
      */
     void follow(Map<Endpoint, Standing> standings) {
         isLeaderless = standings.containsValue(Standing.LEADERLESS);
@@ -142,8 +142,8 @@ final class WatchLoop implements Runnable, AutoCloseable {
     }
 
     /**
-     * Takes the newest revision of a round of the member poll, and reports whether the watch has received that of the round
-     * before. It does not reopen a watch that is behind, which would add to the load of a busy cluster.
+     * Records the latest polled revision, and reports whether the watch has reached the revision of the previous poll.
+     * A lagging watch is not reopened, because that would add load to a busy cluster.
      */
     synchronized void polled(long revision) {
         WatchStream stream = caughtUp;

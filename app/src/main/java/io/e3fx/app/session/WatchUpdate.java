@@ -4,13 +4,13 @@ import io.e3fx.launcher.client.Endpoint;
 import io.e3fx.launcher.client.Event;
 import java.time.Instant;
 
-/** What the watch of a cluster tells, in order. Immutable. */
+/** A notification from a cluster's watch. Updates arrive in order. Immutable. */
 public sealed interface WatchUpdate {
 
     /**
-     * What was loaded may have missed changes: read again.
+     * Changes may have been missed, so the keys must be reloaded.
      *
-     * @param etcdIndex the index from which on {@link Changed} tells everything
+     * @param etcdIndex the index after which {@link Changed} reports every change
      */
     record Reload(long etcdIndex) implements WatchUpdate {}
 

@@ -1,9 +1,9 @@
 package io.e3fx.app.session;
 
-/** A caution that the user wants for a cluster. */
+/** A write safeguard that the user can enable for a cluster. */
 public enum WriteCaution {
-    /** Nothing is changed. */
+    /** All writes are rejected. */
     READ_ONLY,
-    /** Others depend on the cluster: changes of many keys need a typed word. */
+    /** Changes to many keys require a typed confirmation. */
     PRODUCTION
 }

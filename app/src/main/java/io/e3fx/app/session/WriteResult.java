@@ -8,24 +8,23 @@ import java.util.Optional;
 /** The result of a write. Immutable. */
 public sealed interface WriteResult {
 
-    /** Whether it was rejected because its lease no longer exists. */
+    /** Whether the write was rejected because its lease no longer exists. */
     default boolean isLeaseGone() {
         return this instanceof NotDone(Problem.Refused(var error)) && error.isLeaseNotFound();
     }
 
-    /** It was done. */
     record Done(Event event) implements WriteResult {}
 
     /**
-     * It was not done: the key was not what its guard expected.
+     * The write was not applied because its guard failed.
      *
-     * @param current the key as it is instead; absent if it does not exist or could not be read
+     * @param current the current state of the key; absent if it does not exist or could not be read
      */
     record Conflict(Key key, Optional<KeyNode> current) implements WriteResult {}
 
-    /** It was surely not done. */
+    /** The write was definitely not applied. */
     record NotDone(Problem problem) implements WriteResult {}
 
-    /** It was sent and not answered: it may have happened, or may still. */
+    /** The write was sent but got no response. It may have been applied, or may still be. */
     record Unknown(String details) implements WriteResult {}
 }

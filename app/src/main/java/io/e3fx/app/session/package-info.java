@@ -1,4 +1,4 @@
-/** One connection to a cluster: requests, the watch loop and the polling of members. Knows nothing of JavaFX. */
+/** One connection to a cluster: requests, the watch loop and member polling. Does not depend on JavaFX. */
 @NullMarked
 package io.e3fx.app.session;
 

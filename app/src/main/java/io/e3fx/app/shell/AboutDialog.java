@@ -16,10 +16,10 @@ import javafx.scene.control.TextArea;
 import javafx.scene.layout.VBox;
 import javafx.stage.Window;
 
-/** Says what this program is, and which libraries it brings along. */
+/** Describes the app and lists its bundled libraries. */
 final class AboutDialog {
 
-    /** Packages have this list beside the members' jars; a build from the sources has none. */
+    /** Packaged builds have this file next to the member jars; source builds do not. */
     private static final String LICENCES = "licences.txt";
 
     private AboutDialog() {}
@@ -36,7 +36,7 @@ final class AboutDialog {
         }
     }
 
-    /** Empty where the application was not packaged. */
+    /** Empty unless the app runs from a packaged build. */
     private static String version() {
         return Objects.requireNonNullElse(AboutDialog.class.getPackage().getImplementationVersion(), "");
     }

@@ -19,7 +19,7 @@ import javafx.scene.Node;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.VBox;
 
-/** The open keys as tabs, and what the shown one is: the value of a key, or the table of a directory. */
+/** The tabs of the open keys, above the selected key's value or the selected directory's table. */
 final class CenterPane extends BorderPane implements AutoCloseable {
 
     private final ClusterViewModel cluster;
@@ -29,10 +29,10 @@ final class CenterPane extends BorderPane implements AutoCloseable {
     private final Subscriptions subscriptions = new Subscriptions();
 
     /**
-     * Shows what is chosen.
+     * Creates the pane.
      *
-     * @param tabs put on top
-     * @param columns how wide the columns of directories are
+     * @param tabs shown at the top
+     * @param columns the column widths of the directory table
      */
     CenterPane(
             ClusterViewModel cluster,
@@ -53,18 +53,18 @@ final class CenterPane extends BorderPane implements AutoCloseable {
         subscriptions.add(cluster.editor().stateProperty().subscribe(this::show));
     }
 
-    /** Lets the menu change the columns of directories. */
+    /** Registers the column commands of the directory table. */
     void register(CommandTable table) {
         table.on(AppCommand.FIT_COLUMNS, directory::fitColumns).on(AppCommand.RESET_COLUMNS, directory::resetColumns);
     }
 
-    /** Begins to edit the chosen key. */
+    /** Starts editing the selected key. */
     void edit() {
         cluster.editor().edit();
         editor.focus();
     }
 
-    /** Lets nobody begin to change or delete a key, or do so again. */
+    /** Disables or enables editing and deleting keys. */
     void setReadOnly(boolean isReadOnly) {
         editor.setReadOnly(isReadOnly);
     }
@@ -75,17 +75,16 @@ final class CenterPane extends BorderPane implements AutoCloseable {
         reason.ifPresentOrElse(text -> denial.say(Banner.Tone.INFO, text, ""), denial::hide);
     }
 
-    /** Shows what the draft changes, or the value again. */
+    /** Toggles between the value and the diff of its draft. */
     void toggleComparison() {
         editor.toggleComparison();
     }
 
-    /** What shows the chosen key, unless a directory is shown. */
+    /** The view of the selected key; hidden while a directory is shown. */
     EditorView editor() {
         return editor;
     }
 
-    /** Puts the focus on the value. */
     void focusValue() {
         editor.focus();
     }

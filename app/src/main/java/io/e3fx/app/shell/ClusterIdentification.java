@@ -9,8 +9,8 @@ import java.util.function.Consumer;
 import javafx.util.Subscription;
 
 /**
- * Tells those who have something for a cluster from before its ID when it is reached for the first time. Confined to the FX
- * thread.
+ * Passes the cluster ID to listeners on the first successful connection, so that they can restore their saved state.
+ * Confined to the FX thread.
  */
 final class ClusterIdentification {
 
@@ -23,7 +23,7 @@ final class ClusterIdentification {
         this.listeners = List.copyOf(listeners);
     }
 
-    /** Brings drafts and tabs of before back to a page, until it closes. */
+    /** Restores a page's saved drafts, marks and tabs, and keeps saving them until unsubscribed. */
     static Subscription bringBack(Page page, ClusterViewModel cluster, SettingsStore memory) {
         RestoredDrafts drafts = new RestoredDrafts(page);
         RestoredTabs keys = new RestoredTabs(

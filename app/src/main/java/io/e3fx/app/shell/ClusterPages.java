@@ -44,7 +44,7 @@ final class ClusterPages extends BorderPane implements AutoCloseable {
     private final Optional<SnapshotSession> snapshot;
     private boolean isClosed;
 
-    /** Connects, and shows the keyspace that the access names. */
+    /** Connects, and shows the keyspace of the connection's API. */
     ClusterPages(
             ClusterAccess access, MemberActions actions, SettingsStore memory, PageContext context, PagesHost host) {
         this(access, Optional.empty(), actions, memory, context, host);
@@ -104,7 +104,7 @@ final class ClusterPages extends BorderPane implements AutoCloseable {
         show(page == null ? open(access().with(api)) : page);
     }
 
-    /** Shows one of its workspaces, on the page of the rail that was shown before. */
+    /** Switches to a workspace, keeping the selection of the navigation rail. */
     void show(Workspace page) {
         keyspaces.show(access(page).api());
         Optional.ofNullable(shown.get()).ifPresent(page::showSameAs);
@@ -148,7 +148,7 @@ final class ClusterPages extends BorderPane implements AutoCloseable {
         return page;
     }
 
-    /** Opens the other page in the background if it has keys whose changes the user is notified of. */
+    /** Opens the other keyspace's page in the background if the user watches keys in it. */
     private void accept(KeyCounts now) {
         if (isClosed) {
             return;

@@ -18,14 +18,14 @@ import javafx.scene.control.Tab;
 import javafx.scene.control.TabPane;
 import javafx.util.Subscription;
 
-/** One tab for the first page, which stays, and one for each cluster. */
+/** The window's tabs: a permanent one for the welcome page, and one for each cluster. */
 final class ClusterTabs implements AutoCloseable {
 
     /**
-     * What a tab is for.
+     * The identity of a tab.
      *
-     * @param key what tells clusters apart
-     * @param connection finds it the next time; absent: it is found otherwise
+     * @param key identifies the cluster
+     * @param connection reopens the tab on the next launch; empty for local clusters and snapshots
      */
     private record Place(Object key, Optional<Connection> connection) {}
 
@@ -45,12 +45,11 @@ final class ClusterTabs implements AutoCloseable {
         return pane;
     }
 
-    /** The tab that is shown. */
     ObservableValue<Tab> selectedProperty() {
         return pane.getSelectionModel().selectedItemProperty();
     }
 
-    /** The page that is shown; absent on the first page. */
+    /** The selected tab's workspace; empty on the welcome page. */
     ObservableValue<Optional<Workspace>> workspaceProperty() {
         return selectedProperty()
                 .flatMap(Tab::contentProperty)
@@ -92,35 +91,33 @@ final class ClusterTabs implements AutoCloseable {
         }
     }
 
-    /** Whether the first page is shown. */
     boolean isWelcome() {
         return welcome.isSelected();
     }
 
-    /** How the open clusters are found the next time, each with the keyspace that it shows, from left to right. */
+    /** The connections to reopen on the next launch, in tab order, each with its current keyspace. */
     List<Connection> connections() {
         return pane.getTabs().stream().flatMap(tab -> connection(tab).stream()).toList();
     }
 
-    /** How the cluster that is shown is found the next time. */
+    /** The connection that reopens the selected tab on the next launch. */
     Optional<Connection> connection() {
         return connection(pane.getSelectionModel().getSelectedItem());
     }
 
-    /** Does this when tabs come or go, or another page is shown. */
+    /** Runs the action when a tab is opened or closed, or another page is shown. */
     Subscription onChange(Runnable action) {
         return pane.getTabs().subscribe(action).and(workspaceProperty().subscribe((_, _) -> action.run()));
     }
 
-    /** Shows the first page. */
     void showWelcome() {
         pane.getSelectionModel().select(welcome);
     }
 
     /**
-     * Shows a keyspace of a cluster: in the tab that the cluster has, or in a new one.
+     * Shows a keyspace in the cluster's existing tab, or in a new one.
      *
-     * @param connection finds it the next time, if that is so
+     * @param connection reopens the tab on the next launch, if present
      */
     void open(String title, ClusterAccess access, Supplier<ClusterPages> pages, Optional<Connection> connection) {
         Optional<Tab> open =
@@ -161,8 +158,8 @@ final class ClusterTabs implements AutoCloseable {
     }
 
     /**
-     * Shows a cluster that there is only one of in the tab of this title, though it may have moved. Pages that do not follow
-     * the cluster there are replaced.
+     * Selects the tab with this title, whose cluster may have moved to other endpoints. Replaces its pages if they are
+     * disconnected and refer to the old endpoints or an earlier cluster.
      *
      * @return false if there is no such tab
      */
@@ -189,7 +186,7 @@ final class ClusterTabs implements AutoCloseable {
         tab.setContent(pages.get());
     }
 
-    /** Closes the tab that is shown, unless it is the first page. */
+    /** Closes the selected tab, unless it is the welcome page. */
     void closeSelected() {
         Tab tab = pane.getSelectionModel().getSelectedItem();
         if (tab.isClosable()) {

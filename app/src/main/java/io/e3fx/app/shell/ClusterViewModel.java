@@ -43,8 +43,8 @@ import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 
 /**
- * One cluster as it is shown: its session and the view-models that follow it. A feature that follows the cluster too
- * listens with {@link #onFeeds}. Confined to the FX thread.
+ * An open cluster: its session and the view-models that track it. Other features subscribe to watch updates with {@link
+ * #onFeeds}. Confined to the FX thread.
  */
 public final class ClusterViewModel implements ShownCluster, AutoCloseable {
 
@@ -126,7 +126,7 @@ public final class ClusterViewModel implements ShownCluster, AutoCloseable {
         return session;
     }
 
-    /** Reads and writes keys; what is written is in the journal. */
+    /** Reads and writes keys, recording each write in the journal. */
     @Override
     public JournaledKeys access() {
         return changes.keys();
@@ -142,12 +142,12 @@ public final class ClusterViewModel implements ShownCluster, AutoCloseable {
         return guardState.getReadOnlyProperty();
     }
 
-    /** What was changed through this window. */
+    /** The changes made through this window. */
     public ChangesViewModel changes() {
         return changes;
     }
 
-    /** Work on many keys. */
+    /** The bulk operations on keys. */
     public TasksViewModel tasks() {
         return tasks;
     }
@@ -167,22 +167,19 @@ public final class ClusterViewModel implements ShownCluster, AutoCloseable {
         return tabs;
     }
 
-    /** The keys and directories that a person comes back to. */
     public MarkedKeys bookmarks() {
         return bookmarks;
     }
 
-    /** The keys and directories of which a person is told when somebody else changes them. */
+    /** The keys and directories for which the user is notified of changes by other clients. */
     public MarkedKeys watched() {
         return watched;
     }
 
-    /** The findings about the cluster's health. */
     public HealthViewModel health() {
         return health;
     }
 
-    /** The members. */
     public MembersViewModel members() {
         return members;
     }
@@ -192,7 +189,6 @@ public final class ClusterViewModel implements ShownCluster, AutoCloseable {
         return timeline;
     }
 
-    /** What can be done to the members' processes. */
     public MemberActions memberActions() {
         return memberActions;
     }
@@ -202,22 +198,22 @@ public final class ClusterViewModel implements ShownCluster, AutoCloseable {
         return status.getReadOnlyProperty();
     }
 
-    /** All that was sent. */
+    /** The request log. */
     public RequestsViewModel requests() {
         return requests;
     }
 
-    /** The leases; absent where the API has none. */
+    /** The leases; empty if the API does not support them. */
     public Optional<LeasesViewModel> leases() {
         return leases;
     }
 
-    /** Schedules the polls of leases. That of a snapshot stands still, so each lease is read once. */
+    /** The clock that schedules lease polls. It is fixed for a snapshot, so each lease is read only once. */
     InstantSource leaseClock() {
         return leaseClock;
     }
 
-    /** The members' logs; absent where these are somewhere else. */
+    /** The members' logs; empty unless the cluster is local. */
     public Optional<LogsViewModel> logs() {
         return logs;
     }
@@ -237,7 +233,7 @@ public final class ClusterViewModel implements ShownCluster, AutoCloseable {
         return changes.ownActivity(key, modRevision).isPresent();
     }
 
-    /** Takes up the connection and shows the directory to start at. */
+    /** Connects, and shows the start directory. */
     void start() {
         keys.open(keys.top());
         keys.select(Optional.of(keys.top()));
@@ -251,7 +247,7 @@ public final class ClusterViewModel implements ShownCluster, AutoCloseable {
         background.scheduler().start("session-close", session::close);
     }
 
-    /** The member at this address, by its name if that is known. */
+    /** The name of the member at this endpoint, or its host and port if the name is unknown. */
     String memberName(Endpoint endpoint) {
         return members.clusterProperty()
                 .get()
@@ -280,7 +276,7 @@ public final class ClusterViewModel implements ShownCluster, AutoCloseable {
         status.set(watch.with(keys.freshnessProperty().get()));
     }
 
-    /** A change of ours that no watch of the root tells. */
+    /** Applies one of the app's own changes that a watch on the root does not report. */
     private void acceptSilent(Event event) {
         if (!session.has(Trait.HIDDEN_KEYS) && !session.has(Trait.SILENT_REFRESH)) {
             return;

@@ -29,12 +29,12 @@ import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 
 /**
- * The menu items, the actions of the shown page and its key paths in one list over the window, filtered while typing. Enter
- * or a click runs an entry; Escape or a change of focus closes the list. Confined to the FX thread.
+ * An overlay that lists menu items, the current page's actions and its keys, filtered as the user types. Enter or a
+ * click runs an entry; Escape or a change of focus closes the list. Confined to the FX thread.
  */
 final class CommandPalette extends VBox {
 
-    /** How many lines Page Down goes on. */
+    /** The number of rows that Page Up and Page Down move. */
     private static final int PAGE = 8;
 
     /** Keys are looked up once typing has paused for this long. */
@@ -82,13 +82,13 @@ final class CommandPalette extends VBox {
         addEventFilter(KeyEvent.KEY_PRESSED, this::press);
     }
 
-    /** Offers what can be run now. */
+    /** Lists the enabled commands. */
     void showCommands() {
         searched = page.get();
         open("palette.commands", PaletteEntry::isEnabled);
     }
 
-    /** Lists what has a shortcut, also what can't be run now. */
+    /** Lists all commands that have a shortcut, including disabled ones. */
     void showShortcuts() {
         searched = Optional.empty();
         open("palette.shortcuts", command -> !command.keys().isEmpty());
@@ -171,7 +171,7 @@ final class CommandPalette extends VBox {
         returnFocus.run();
     }
 
-    /** With the focus where it was: a command may be about what has it. */
+    /** Restores the focus first, because the command may act on the focused control. */
     private void run(PaletteEntry command) {
         if (command != null && command.isEnabled()) {
             close();

@@ -26,7 +26,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import javafx.stage.FileChooser;
 
-/** Keeps connections, asks for what they need, and shows their clusters. Confined to the FX thread. */
+/** Saves connections, prompts for missing input, and opens their clusters. Confined to the FX thread. */
 final class ConnectionCommands implements WelcomePage.Connecting {
 
     private final PageHost host;
@@ -37,9 +37,9 @@ final class ConnectionCommands implements WelcomePage.Connecting {
     private final KeychainPasswords passwords = new KeychainPasswords();
 
     /**
-     * For one window.
+     * Creates the commands for one window.
      *
-     * @param show shows a cluster in a tab
+     * @param show opens a cluster in a tab
      */
     ConnectionCommands(
             PageHost host, SettingsStore memory, PageContext context, BiConsumer<ClusterAccess, Connection> show) {
@@ -88,7 +88,7 @@ final class ConnectionCommands implements WelcomePage.Connecting {
                         ready -> context.background().runInterruptibly(() -> search(ready), Runnable::run)));
     }
 
-    /** Shows the pages of the last time again, one after the other, whether their clusters answer or not. */
+    /** Reopens the tabs of the previous run in order, even if their clusters do not respond. */
     void openAgain(List<Connection> pages) {
         if (pages.isEmpty()) {
             return;
@@ -146,7 +146,7 @@ final class ConnectionCommands implements WelcomePage.Connecting {
         }
     }
 
-    /** Adds the connections of this file to those that are there. */
+    /** Imports the connections in the file, keeping the existing ones. */
     void take(Path file) {
         context.background()
                 .run(
@@ -170,7 +170,7 @@ final class ConnectionCommands implements WelcomePage.Connecting {
 
     private record Taken(List<Connection> connections, String problem) {}
 
-    /** Writes all connections, but no password, to this file. */
+    /** Exports all connections to the file, without passwords. */
     void give(Path file) {
         String json = ConnectionsJson.render(all());
         context.background()
@@ -192,7 +192,7 @@ final class ConnectionCommands implements WelcomePage.Connecting {
                         });
     }
 
-    /** With the passwords of the keychain, or of the person. */
+    /** Fills in the passwords from the keychain, or else prompts the user. */
     private void fill(Connection connection, Consumer<Optional<Connection>> filled) {
         context.background().run(() -> withKeychain(connection), found -> {
             if (found.form().lacksPassword()) {
@@ -203,7 +203,7 @@ final class ConnectionCommands implements WelcomePage.Connecting {
         });
     }
 
-    /** With the passwords of the keychain, if it has them. */
+    /** Fills in the passwords from the keychain, if the connection stores them there. */
     private Connection withKeychain(Connection connection) {
         return connection.secrets() == Connection.Secrets.KEYCHAIN
                 ? connection.with(passwords.fill(connection.form()))
@@ -234,7 +234,7 @@ final class ConnectionCommands implements WelcomePage.Connecting {
         }
     }
 
-    /** Absent when its files can't be read, or something else in it is wrong. */
+    /** Returns empty if the connection is invalid, for example because its TLS files are unreadable. */
     private Optional<ClusterAccess> access(Connection connection) {
         try {
             ClusterAccess access = connection.form().access(tunnels).in(context.environment());

@@ -12,17 +12,16 @@ import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
 
-/** Lines for a terminal that write a key and read it, as people type them by hand. Stateless. */
+/** Example shell commands that write and read a key, short enough to type by hand. Stateless. */
 final class FirstSteps {
 
     private static final String KEY = "hello";
 
-    /** Where etcdctl asks by itself. */
+    /** etcdctl's default endpoint. */
     private static final String USUAL_AUTHORITY = "127.0.0.1:2379";
 
     private FirstSteps() {}
 
-    /** Lines for a member that serves there. */
     static List<String> lines(ApiVersion api, Endpoint member) {
         return switch (api) {
             case V2 -> v2(new RequestText(member));

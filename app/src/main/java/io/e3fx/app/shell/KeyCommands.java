@@ -26,7 +26,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** What can be done to the keys of one cluster; asks first where that is needed. Confined to the FX thread. */
+/** The commands on one cluster's keys, with confirmations where needed. Confined to the FX thread. */
 final class KeyCommands implements EditorActions, DirectoryView.Actions {
 
     private final Page page;
@@ -38,10 +38,10 @@ final class KeyCommands implements EditorActions, DirectoryView.Actions {
     private final WritePermissions permissions;
 
     /**
-     * For the cluster of this page.
+     * Creates the commands for a page.
      *
-     * @param access remembers what is changed
-     * @param bookmarks where to go
+     * @param access records changes in the journal
+     * @param bookmarks offered in the Go To dialog
      */
     KeyCommands(
             Page page,
@@ -58,7 +58,6 @@ final class KeyCommands implements EditorActions, DirectoryView.Actions {
         history = new HistoryCommands(page, operations, access);
     }
 
-    /** Lets the menu do all this. */
     void register(CommandTable table) {
         history.register(table);
         new CopyCommands(page).register(table);
@@ -118,7 +117,7 @@ final class KeyCommands implements EditorActions, DirectoryView.Actions {
         history.showDeleted(path);
     }
 
-    /** Reads everything again. */
+    /** Reloads the tree, the editor and the permissions. */
     private void refresh() {
         cluster.keys().reloadAll();
         cluster.editor().reload();
@@ -128,7 +127,7 @@ final class KeyCommands implements EditorActions, DirectoryView.Actions {
         }
     }
 
-    /** Writes keys to look at, below directories of their own. */
+    /** Writes the sample keys, in their own directories. */
     private void loadSamples() {
         if (page.safeguard().mayWrite()) {
             page.safeguard().sure(page.text("menu.loadSamples"), this::writeSamples);

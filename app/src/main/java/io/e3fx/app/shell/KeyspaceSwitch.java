@@ -58,7 +58,7 @@ final class KeyspaceSwitch extends HBox {
         });
     }
 
-    /** Such as "3 keys in v2". */
+    /** Describes a key count, for example "3 keys in v2". */
     static String sentence(KeyCount count, ApiVersion api, Texts texts) {
         return texts.get("keyspace.count." + count.precision(), count.keys(), api);
     }

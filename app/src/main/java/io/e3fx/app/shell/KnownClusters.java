@@ -12,15 +12,15 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * What the window remembers of clusters. Immutable.
+ * The saved state of clusters. Immutable.
  *
- * @param connections those that somebody keeps, each with a name of its own
- * @param open the pages that were open, from left to right
- * @param recent addresses of clusters, the last one first
- * @param tabs the keys that were open, by the cluster's ID, the last cluster first
- * @param production addresses of clusters that others depend on, the last one that was marked first
- * @param marks the keys and directories that were marked, by the cluster's ID, the cluster of the last mark first
- * @param leftOnV2 first addresses of the clusters that the user switched to v2, the last one first
+ * @param connections the saved connections, with unique names
+ * @param open the connections of the open tabs, from left to right
+ * @param recent recently used addresses, most recent first
+ * @param tabs the open keys by cluster ID, most recently used cluster first
+ * @param production the addresses marked as production, most recently marked first
+ * @param marks the marked keys and directories by cluster ID, most recently changed first
+ * @param leftOnV2 the first address of each cluster that the user switched to v2, most recent first
  */
 public record KnownClusters(
         List<Connection> connections,
@@ -32,14 +32,12 @@ public record KnownClusters(
         List<String> leftOnV2) {
 
     /**
-     * What is marked in one cluster. Immutable.
+     * The marked keys and directories of one cluster. Immutable.
      *
-     * @param bookmarks what a person comes back to
-     * @param watched what a person is told of when somebody else changes it
+     * @param watched the paths for which the user is notified of changes by other clients
      */
     public record Marks(List<Key> bookmarks, List<Key> watched) {
 
-        /** Nothing. */
         static final Marks NONE = new Marks(List.of(), List.of());
 
         public Marks {
@@ -48,12 +46,15 @@ public record KnownClusters(
         }
     }
 
-    /** More clusters than anyone goes back to; of the one that was used least lately the tabs are forgotten. */
+    /**
+     * More clusters than a user is likely to return to. Beyond that, the tabs of the least recently used one are
+     * dropped.
+     */
     static final int MOST_CLUSTERS = 20;
 
     private static final int MOST_RECENT = 6;
 
-    /** A mark is worth more than a recent address, so that it outlives many of these. */
+    /** Marks are more valuable than recent addresses, so many more are kept. */
     private static final int MOST_MARKS = 200;
 
     public KnownClusters {
@@ -66,22 +67,19 @@ public record KnownClusters(
         leftOnV2 = List.copyOf(leftOnV2);
     }
 
-    /** None. */
     static KnownClusters none() {
         return new KnownClusters(List.of(), List.of(), List.of(), Map.of(), List.of(), Map.of(), List.of());
     }
 
-    /** With these connections kept. */
     KnownClusters with(List<Connection> kept) {
         return new KnownClusters(kept, open, recent, tabs, production, marks, leftOnV2);
     }
 
-    /** With these pages open. */
     KnownClusters withOpen(List<Connection> pages) {
         return new KnownClusters(connections, pages, recent, tabs, production, marks, leftOnV2);
     }
 
-    /** With the keyspace that the user selected at this address. */
+    /** Records the keyspace that the user selected at this address. */
     KnownClusters withKeyspace(String address, ApiVersion api) {
         List<String> next = Stream.concat(Stream.of(address), leftOnV2.stream())
                 .filter(each -> api == ApiVersion.V2 || !each.equals(address))
@@ -91,7 +89,7 @@ public record KnownClusters(
         return new KnownClusters(connections, open, recent, tabs, production, marks, next);
     }
 
-    /** With this cluster as the last one that was used. */
+    /** Moves or adds the address to the front of the recent list. */
     KnownClusters withRecent(String address) {
         List<String> next = new ArrayList<>(recent);
         next.remove(address);
@@ -106,7 +104,7 @@ public record KnownClusters(
                 leftOnV2);
     }
 
-    /** With what is open in this cluster, which was used last now. */
+    /** Records a cluster's open keys, and makes it the most recently used cluster. */
     KnownClusters with(String clusterId, OpenTabs keys) {
         Map<String, OpenTabs> next = new LinkedHashMap<>();
         if (!keys.paths().isEmpty()) {
@@ -120,7 +118,6 @@ public record KnownClusters(
         return new KnownClusters(connections, open, recent, next, production, marks, leftOnV2);
     }
 
-    /** With these addresses marked as those of clusters that others depend on. */
     KnownClusters withProduction(List<String> addresses) {
         List<String> next = Stream.concat(addresses.stream(), production.stream())
                 .distinct()
@@ -129,7 +126,6 @@ public record KnownClusters(
         return new KnownClusters(connections, open, recent, tabs, next, marks, leftOnV2);
     }
 
-    /** With none of these addresses marked. */
     KnownClusters withoutProduction(List<String> addresses) {
         List<String> next = production.stream()
                 .filter(address -> !addresses.contains(address))
@@ -137,7 +133,7 @@ public record KnownClusters(
         return new KnownClusters(connections, open, recent, tabs, next, marks, leftOnV2);
     }
 
-    /** With these keys and directories marked in this cluster. */
+    /** Replaces the marks of a cluster. */
     KnownClusters with(String clusterId, Marks newMarks) {
         Map<String, Marks> next = new LinkedHashMap<>();
         if (!newMarks.equals(Marks.NONE)) {

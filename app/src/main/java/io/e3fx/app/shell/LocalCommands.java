@@ -16,12 +16,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
-/** What can be done to the clusters on this machine. Confined to the FX thread. */
+/** The commands for local clusters. Confined to the FX thread. */
 final class LocalCommands implements LocalClustersView.Actions {
 
-    /** What the window shows of them. */
+    /** The window operations that these commands need. */
     interface Place {
-        /** Shows on the first page how the start of this cluster goes on. */
+        /** Shows the cluster's startup progress on the welcome page. */
         void showStart(LocalViewModel cluster);
 
         /** Shows a cluster in the tab of this title. */
@@ -45,7 +45,7 @@ final class LocalCommands implements LocalClustersView.Actions {
         this.texts = texts;
     }
 
-    /** The cluster that this page shows, or else the one that a click starts. */
+    /** The local cluster that the page shows, or else the default cluster. */
     LocalViewModel chosen(Optional<Workspace> page) {
         return page.map(shown -> shown.cluster().memberActions()).orElseGet(MemberActions::none)
                         instanceof LocalViewModel local
@@ -53,7 +53,7 @@ final class LocalCommands implements LocalClustersView.Actions {
                 : clusters.usual();
     }
 
-    /** Starts the cluster unless it runs, and shows it. */
+    /** Opens the cluster, starting it first if necessary. */
     void start(LocalViewModel cluster) {
         if (cluster.phaseProperty().get() == LocalViewModel.Phase.RUNNING) {
             show(cluster, cluster.endpointsProperty().get());
@@ -63,7 +63,7 @@ final class LocalCommands implements LocalClustersView.Actions {
         }
     }
 
-    /** Shows the cluster, whoever has started it, in a tab of its own. */
+    /** Opens the cluster in its own tab, regardless of who started it. */
     void show(LocalViewModel cluster, List<Endpoint> endpoints) {
         place.show(title(cluster), endpoints, cluster);
     }
@@ -73,7 +73,7 @@ final class LocalCommands implements LocalClustersView.Actions {
         found(Optional.empty());
     }
 
-    /** The same, proposing a snapshot to start from. */
+    /** Prompts for a new cluster, with the snapshot preselected as its initial data. */
     void found(Optional<Path> snapshot) {
         List<String> taken = clusters.knownProperty().get().stream()
                 .map(LocalClusters.Known::name)

@@ -45,7 +45,7 @@ import javafx.stage.Stage;
 import javafx.stage.Window;
 import javafx.stage.WindowEvent;
 
-/** The window: menu, one tab for the first page and one for each cluster, and the status line. */
+/** The main window: the menu, a tab for the welcome page and for each cluster, and the status bar. */
 public final class MainWindow implements PagesHost, AutoCloseable {
 
     private static final Duration TICK = Duration.ofSeconds(1);
@@ -134,7 +134,7 @@ public final class MainWindow implements PagesHost, AutoCloseable {
         subscriptions.add(ticking::stop);
     }
 
-    /** Shows the window, the clusters that were open, and local ones that an earlier window has left running. */
+    /** Shows the window, reopens the previous tabs, and adopts local clusters that were left running. */
     public void show() {
         stage.show();
         connections.openAgain(memory.settings().clusters().open());
@@ -177,14 +177,14 @@ public final class MainWindow implements PagesHost, AutoCloseable {
         }));
     }
 
-    /** Shows a cluster in a tab of its own, and remembers where it is, but no secret. */
+    /** Opens a cluster in its own tab and saves its address, but no secrets. */
     public void openRemote(ClusterAccess access) {
         connections.open(access);
     }
 
     private void openRemote(ClusterAccess found, Connection from) {
         ClusterAccess access = from.api().isPresent() ? found : memory.asLeft(found);
-        // A recent address is opened directly.
+        // Recent addresses are opened without a tunnel, so SSH connections are not listed.
         if (from.name().isEmpty() && access.ssh().isEmpty()) {
             memory.rememberRecent(String.join(",", access.addressTexts()));
             welcome.showRecent(memory.settings().clusters().recent());
@@ -200,7 +200,7 @@ public final class MainWindow implements PagesHost, AutoCloseable {
         focusPage();
     }
 
-    /** Shows the cluster at these addresses, which asks for nobody's name. */
+    /** Opens the cluster at these endpoints without credentials. */
     public void openRemote(List<Endpoint> endpoints) {
         openRemote(ClusterAccess.of(endpoints).in(context.environment()).withSeparator(memory.separator()));
     }
@@ -358,7 +358,7 @@ public final class MainWindow implements PagesHost, AutoCloseable {
         return top;
     }
 
-    /** A page can take the focus from when it has been laid out. */
+    /** Deferred, because a page can take the focus only after layout. */
     private void focusPage() {
         context.background().mailbox().post(() -> workspace().ifPresent(Workspace::focus));
     }
@@ -400,7 +400,7 @@ public final class MainWindow implements PagesHost, AutoCloseable {
         }
     }
 
-    /** First the keys of a cluster, then the cluster. */
+    /** Closes the current key's tab, or the cluster's tab if no key is open. */
     private void closeTab() {
         if (workspace().filter(Workspace::closeShownTab).isEmpty()) {
             tabs.closeSelected();

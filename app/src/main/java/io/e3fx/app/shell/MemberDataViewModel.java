@@ -36,7 +36,7 @@ final class MemberDataViewModel {
         return shown.getReadOnlyProperty();
     }
 
-    /** Whether {@link #show} is of use now. */
+    /** Whether {@link #show} is available: the cluster has no quorum, and the session can read a member's data. */
     boolean isOffered() {
         return cluster.statusProperty().get().lacksQuorum()
                 && cluster.session().memberData().isPresent();

@@ -23,9 +23,9 @@ final class MenuItems {
     private final Consumer<AppCommand> run;
 
     /**
-     * Items for the commands of the page that is shown.
+     * Creates items for whichever page is shown.
      *
-     * @param table the commands of that page; null without one
+     * @param table the commands of that page; holds null if there is none
      */
     MenuItems(Texts texts, ObservableValue<CommandTable> table, Consumer<AppCommand> run) {
         this.texts = texts;

@@ -90,8 +90,8 @@ final class MenuModel {
     }
 
     /**
-     * Takes the keys that move the focus before the control that has it: a text area would take them for letters, and a
-     * tree or table takes F2 for itself even where its lines can't be edited.
+     * Handles navigation shortcuts before the focused control sees them. A text area would treat them as input, and a
+     * tree or table consumes F2 even if it is not editable.
      */
     void press(KeyEvent press) {
         zoom(press).ifPresent(command -> {
@@ -110,7 +110,7 @@ final class MenuModel {
         }
     }
 
-    /** Plus is a key of its own on some keyboards, and above an equals sign on others. */
+    /** Plus has its own key on some keyboards, and shares the equals key on others. */
     private static Optional<AppCommand> zoom(KeyEvent press) {
         if (!press.isShortcutDown() || press.isAltDown()) {
             return Optional.empty();
@@ -128,7 +128,7 @@ final class MenuModel {
         return item != null && !item.isDisable();
     }
 
-    /** What it has, each once. */
+    /** All commands in the menu bar. */
     Set<AppCommand> commands() {
         return Set.copyOf(items.keySet());
     }

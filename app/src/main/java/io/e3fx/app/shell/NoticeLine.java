@@ -14,7 +14,10 @@ import javafx.scene.control.Hyperlink;
 import javafx.scene.control.Tooltip;
 import javafx.scene.layout.HBox;
 
-/** A line above the status with the newest notice of all clusters, while there is one. Confined to the FX thread. */
+/**
+ * A line above the status bar with the newest notice from any cluster; hidden if there is none. Confined to the FX
+ * thread.
+ */
 final class NoticeLine extends HBox {
 
     private final Map<Object, Told> notices = new LinkedHashMap<>();
@@ -22,9 +25,9 @@ final class NoticeLine extends HBox {
     private final Hyperlink sentence = new Hyperlink();
 
     /**
-     * Shows nothing yet.
+     * Creates a hidden line.
      *
-     * @param front brings the page of a cluster to the front
+     * @param front brings a cluster's page to the front
      */
     NoticeLine(Consumer<ShownCluster> front, Texts texts) {
         this.front = front;
@@ -43,7 +46,7 @@ final class NoticeLine extends HBox {
         Nodes.show(this, false);
     }
 
-    /** Shows what has happened in this cluster, or nothing more of it. Two pages of one cluster say the same. */
+    /** Sets or clears a cluster's notice. Pages with the same cluster ID share one notice. */
     void show(ShownCluster cluster, Optional<Notice> notice) {
         Object id = cluster.session().clusterId();
         notices.remove(id);

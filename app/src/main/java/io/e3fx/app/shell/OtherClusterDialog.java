@@ -10,7 +10,7 @@ import javafx.scene.Node;
 import javafx.scene.control.ComboBox;
 import javafx.stage.Window;
 
-/** Asks which of the open clusters keys shall be copied to. */
+/** Asks which open cluster to copy keys to. */
 final class OtherClusterDialog extends RequestDialog {
 
     private final List<Workspace> pages;

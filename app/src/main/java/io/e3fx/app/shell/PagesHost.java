@@ -5,10 +5,10 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** A window with pages of other clusters, too. Confined to the FX thread. */
+/** A page host that also gives access to other keyspaces and clusters. Confined to the FX thread. */
 public interface PagesHost extends PageHost {
 
-    /** Shows the cluster that answers now in the place of the one that the page was for. */
+    /** Reopens the selected tab on the cluster that now responds at its endpoints. */
     void showOtherCluster();
 
     /** Starts the local cluster of the selected tab. */
@@ -17,7 +17,7 @@ public interface PagesHost extends PageHost {
     /** Switches the selected tab to its other keyspace and returns that page; absent if the cluster has only one. */
     Optional<Workspace> showOtherApi();
 
-    /** Shows the page of another cluster that is open, after asking which if there are several, and does this there. */
+    /** Switches to another open cluster, asking which if there are several, and runs the action on its page. */
     void onOtherCluster(Workspace page, Consumer<Workspace> action);
 
     /** Asks for a name and a size, and starts a local cluster with the data of a snapshot. */

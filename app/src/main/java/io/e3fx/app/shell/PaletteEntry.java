@@ -30,7 +30,7 @@ record PaletteEntry(String group, String title, String keys, boolean isEnabled, 
         return new PaletteEntry(action.group(), action.title(), "", true, false, action.run());
     }
 
-    /** The visible items of the menus and their submenus, then the actions that no enabled item has the title of. */
+    /** Lists the visible menu items, followed by the actions whose title differs from every enabled item's. */
     static List<PaletteEntry> of(List<Menu> menus, List<PaletteAction> actions) {
         List<PaletteEntry> entries = new ArrayList<>();
         menus.forEach(menu -> collect(menu, MNEMONIC.matcher(menu.getText()).replaceAll(""), entries));

@@ -5,13 +5,11 @@ import io.e3fx.launcher.client.Key;
 import java.util.Optional;
 
 /**
- * What the window remembers. Immutable.
+ * The app's saved settings. Immutable.
  *
- * @param preferences what was chosen in the dialog of that name
- * @param bounds where the window was
- * @param dividers how a cluster's page is shared out
- * @param wrapping whether lines of values are broken where the pane ends
- * @param clusters what is known of clusters
+ * @param bounds the window's position and size
+ * @param dividers the layout of a cluster's page
+ * @param wrapping whether long lines of values wrap
  */
 public record Settings(
         Preferences preferences,
@@ -21,53 +19,49 @@ public record Settings(
         KnownClusters clusters) {
 
     /**
-     * What was chosen in the dialog of that name.
+     * The settings of the Preferences dialog.
      *
-     * @param appearance light, dark, or as the system has it
-     * @param zoomPercent how large everything in the windows is
-     * @param language that of the texts, from the next start on
+     * @param language takes effect on the next launch
      * @param separator the separator of v3 keys for new connections and local clusters, one of {@link Key#SEPARATORS}
      * @param keepsClustersRunning whether local clusters that the app starts keep running after it quits
      */
     public record Preferences(
             Appearance appearance, int zoomPercent, Language language, char separator, boolean keepsClustersRunning) {
 
-        /** What holds before anything was chosen. */
         public static Preferences defaults() {
             return new Preferences(Appearance.SYSTEM, Theme.WHOLE_PERCENT, Language.SYSTEM, Key.SLASH, false);
         }
     }
 
-    /** In which language the texts are. */
     public enum Language {
         SYSTEM,
         ENGLISH,
         CHINESE
     }
 
-    /** Which colours are used. */
+    /** The colour theme. */
     public enum Appearance {
         SYSTEM,
         LIGHT,
         DARK
     }
 
-    /** Whether lines are broken where the pane ends. */
+    /** Whether long lines wrap. */
     public enum Wrapping {
         ON,
         OFF
     }
 
-    /** A window's place on the screen. */
+    /** A window's position and size. */
     public record Bounds(double x, double y, double width, double height, boolean isMaximized) {}
 
     /**
-     * How a cluster's page is shared out.
+     * The divider positions of a cluster's page.
      *
-     * @param tree the share of the width that the tree takes
-     * @param details where the details begin
-     * @param tools where the tools begin, as a share of the height
-     * @param columns how wide the columns of directories are
+     * @param tree the tree's share of the width
+     * @param details where the details pane begins, as a share of the width
+     * @param tools where the drawer begins, as a share of the height
+     * @param columns the column widths of the directory table
      */
     public record Dividers(double tree, double details, double tools, ColumnWidths columns) {
 
@@ -82,24 +76,20 @@ public record Settings(
             return Double.isNaN(share) ? min : Math.clamp(share, min, max);
         }
 
-        /** What holds before one was moved. */
         public static Dividers defaults() {
             return new Dividers(0.25, 0.76, 0.68, ColumnWidths.styled());
         }
 
-        /** With other columns. */
         Dividers with(ColumnWidths newColumns) {
             return new Dividers(tree, details, tools, newColumns);
         }
     }
 
-    /** What holds before anything was changed. */
     public static Settings defaults() {
         return new Settings(
                 Preferences.defaults(), Optional.empty(), Dividers.defaults(), Wrapping.ON, KnownClusters.none());
     }
 
-    /** With another appearance. */
     public Settings with(Appearance newAppearance) {
         return with(new Preferences(
                 newAppearance,
@@ -109,7 +99,6 @@ public record Settings(
                 preferences.keepsClustersRunning()));
     }
 
-    /** With everything larger or smaller. */
     Settings withZoom(int newPercent) {
         return with(new Preferences(
                 preferences.appearance(),
@@ -119,7 +108,6 @@ public record Settings(
                 preferences.keepsClustersRunning()));
     }
 
-    /** With texts in another language. */
     Settings with(Language newLanguage) {
         return with(new Preferences(
                 preferences.appearance(),
@@ -151,22 +139,18 @@ public record Settings(
         return new Settings(newPreferences, bounds, dividers, wrapping, clusters);
     }
 
-    /** With another place of the window. */
     public Settings with(Bounds newBounds) {
         return new Settings(preferences, Optional.of(newBounds), dividers, wrapping, clusters);
     }
 
-    /** With other dividers. */
     public Settings with(Dividers newDividers) {
         return new Settings(preferences, bounds, newDividers, wrapping, clusters);
     }
 
-    /** With lines that are broken or not. */
     public Settings with(Wrapping newWrapping) {
         return new Settings(preferences, bounds, dividers, newWrapping, clusters);
     }
 
-    /** With something else known of clusters. */
     public Settings with(KnownClusters newClusters) {
         return new Settings(preferences, bounds, dividers, wrapping, newClusters);
     }

@@ -11,22 +11,19 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
-/**
- * The settings as a JSON file, replaced as a whole so that it is never half-written. What can't be
- * read is put aside. Thread-safe.
- */
+/** Stores the settings in a JSON file, which is replaced atomically. An unreadable file is moved aside. Thread-safe. */
 public final class SettingsFile {
 
     private static final String FILE_NAME = "settings.json";
 
     private final Path file;
 
-    /** The file in this folder, which need not exist. */
+    /** Uses the settings file in the given folder, which need not exist. */
     public SettingsFile(Path folder) {
         this.file = folder.resolve(FILE_NAME);
     }
 
-    /** The folder for settings that the platform wants. */
+    /** Returns the platform's conventional folder for settings. */
     public static Path userFolder(Map<String, String> environment, String osName, Path userHome) {
         String os = osName.toLowerCase(Locale.ROOT);
         if (os.contains("mac")) {
@@ -41,14 +38,13 @@ public final class SettingsFile {
     }
 
     /**
-     * What was found at the start. Immutable.
+     * The result of loading the settings. Immutable.
      *
-     * @param settings what was saved last; the defaults if nothing can be read
-     * @param damaged the file that is there and can't be read; it was given this other name, so that it is not overwritten
+     * @param settings the saved settings, or the defaults if they cannot be read
+     * @param damaged where an unreadable file was moved to keep it from being overwritten
      */
     public record Loaded(Settings settings, Optional<Path> damaged) {}
 
-    /** What was saved last. */
     public synchronized Loaded load() {
         try {
             Settings found = Files.exists(file) ? SettingsJson.parse(UserFiles.text(file)) : Settings.defaults();
@@ -68,7 +64,7 @@ public final class SettingsFile {
         }
     }
 
-    /** The name under which it is now; its own, if it can't be renamed. */
+    /** Moves the corrupt file aside. Returns its new path, or the old one if the move fails. */
     private Path keepDamaged() {
         Path kept = file.resolveSibling(FILE_NAME + ".damaged");
         try {
@@ -79,9 +75,9 @@ public final class SettingsFile {
     }
 
     /**
-     * Replaces what was saved.
+     * Replaces the saved settings.
      *
-     * @throws IOException with the file's name if it can't be written
+     * @throws IOException if the file cannot be written; the message names the file
      */
     public synchronized void save(Settings settings) throws IOException {
         if (newerFile().isPresent()) {

@@ -19,7 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Settings as JSON. What is missing has its default; what is not known is passed over. Pure. */
+/** Converts settings to and from JSON. Missing fields get their defaults, and unknown fields are ignored. Pure. */
 final class SettingsJson {
 
     private static final int VERSION = 2;
@@ -100,7 +100,7 @@ final class SettingsJson {
                 .with("own", key.isOwn());
     }
 
-    /** The keys in the field of format 2, or in that of format 1. */
+    /** Reads keys from both the format 2 field and the older format 1 field. */
     private static List<Key> keys(JsonObject json, String name, String format1Name) {
         return Stream.concat(
                         json.objects(name).stream().map(SettingsJson::key),
@@ -122,10 +122,10 @@ final class SettingsJson {
     }
 
     /**
-     * Settings from what {@link #render} wrote, or an earlier version of it.
+     * Parses the output of {@link #render}, in the current or an earlier format.
      *
-     * @throws IOException if it is no JSON
-     * @throws IllegalArgumentException if a word is not known
+     * @throws IOException if the text is not valid JSON
+     * @throws IllegalArgumentException if an enum value is unknown
      */
     static Settings parse(String text) throws IOException {
         JsonObject json = JsonObject.parse(text);

@@ -19,13 +19,13 @@ import javafx.geometry.Rectangle2D;
 import javafx.stage.Screen;
 import javafx.stage.Stage;
 
-/** Keeps the settings, puts the window where it was, and writes changes in the background. */
+/** Holds the current settings, saves changes in the background, and restores the window's position. */
 public final class SettingsStore {
 
-    /** How wide a window is that was never shown before. */
+    /** The default window width. */
     public static final double WIDTH = 1280;
 
-    /** How high a window is that was never shown before. */
+    /** The default window height. */
     public static final double HEIGHT = 800;
 
     private static final double LEAST_VISIBLE = 80;
@@ -41,7 +41,7 @@ public final class SettingsStore {
     private boolean hasWarned;
 
     /**
-     * What was saved last.
+     * Starts from the loaded settings.
      *
      * @param warn notified when the settings cannot be saved: once, and again after each change of the connections
      */
@@ -63,12 +63,11 @@ public final class SettingsStore {
                 now -> change(this.settings.with(this.settings.dividers().with(now))));
     }
 
-    /** How wide the columns of directories are, on all pages; kept as they change. */
+    /** The column widths of the directory table, shared by all pages; saved when they change. */
     public ObjectProperty<ColumnWidths> columnsProperty() {
         return columns;
     }
 
-    /** The settings as they are now. */
     public Settings settings() {
         return settings;
     }
@@ -87,37 +86,32 @@ public final class SettingsStore {
         change(settings.withSeparator(separator));
     }
 
-    /** Keeps another appearance. */
     public void remember(Settings.Appearance appearance) {
         change(settings.with(appearance));
     }
 
-    /** Keeps how large everything is. */
     void rememberZoom(int percent) {
         change(settings.withZoom(percent));
     }
 
-    /** Keeps in which language the texts are. */
     void remember(Settings.Language language) {
         change(settings.with(language));
     }
 
-    /** Keeps whether lines of values are broken. */
     public void remember(Settings.Wrapping wrapping) {
         change(settings.with(wrapping));
     }
 
-    /** Keeps an address that was used. */
     public void rememberRecent(String address) {
         change(settings.with(settings.clusters().withRecent(address)));
     }
 
-    /** The connections that somebody keeps; kept as they change. */
+    /** The saved connections. Changes are written to the settings file. */
     ObjectProperty<List<Connection>> connectionsProperty() {
         return connections;
     }
 
-    /** Keeps which pages are open, from left to right. */
+    /** Saves the open tabs, from left to right. */
     void rememberOpen(List<Connection> pages) {
         change(settings.with(settings.clusters().withOpen(pages)));
     }
@@ -127,63 +121,57 @@ public final class SettingsStore {
         change(settings.with(settings.clusters().withKeyspace(access.places().getFirst(), access.api())));
     }
 
-    /** The same connection, on v2 if the user left the cluster there. */
+    /** Returns the connection, switched to v2 if that is what the user last selected for the cluster. */
     ClusterAccess asLeft(ClusterAccess access) {
         boolean isV2 = settings.clusters().leftOnV2().contains(access.places().getFirst());
         return isV2 ? access.with(ApiVersion.V2) : access;
     }
 
-    /** Addresses of clusters that others depend on. */
+    /** The addresses of the clusters marked as production. */
     ObservableValue<List<String>> productionProperty() {
         return production;
     }
 
-    /** Keeps that others depend on the cluster at these addresses. */
     void markProduction(List<String> addresses) {
         change(settings.with(settings.clusters().withProduction(addresses)));
         production.set(settings.clusters().production());
     }
 
-    /** Keeps that nobody does. */
     void unmarkProduction(List<String> addresses) {
         change(settings.with(settings.clusters().withoutProduction(addresses)));
         production.set(settings.clusters().production());
     }
 
-    /** Keeps where the window is. */
+    /** Saves the window's position and size. */
     public void remember(Stage stage) {
         change(settings.with(new Settings.Bounds(
                 stage.getX(), stage.getY(), stage.getWidth(), stage.getHeight(), stage.isMaximized())));
     }
 
-    /** What was open in this cluster when it was used last. */
+    /** The keys that were open when the cluster was last used. */
     public OpenTabs tabs(String clusterId) {
         return settings.clusters().tabs().getOrDefault(clusterId, OpenTabs.none());
     }
 
-    /** Keeps what is open in this cluster. */
     public void rememberTabs(String clusterId, OpenTabs open) {
         if (!open.equals(tabs(clusterId))) {
             change(settings.with(settings.clusters().with(clusterId, open)));
         }
     }
 
-    /** What was marked in this cluster. */
     KnownClusters.Marks marks(String clusterId) {
         return settings.clusters().marks().getOrDefault(clusterId, KnownClusters.Marks.NONE);
     }
 
-    /** Keeps what is marked in this cluster. */
     void rememberMarks(String clusterId, KnownClusters.Marks marks) {
         change(settings.with(settings.clusters().with(clusterId, marks)));
     }
 
-    /** Keeps where the dividers are. */
     public void remember(Settings.Dividers dividers) {
         change(settings.with(dividers));
     }
 
-    /** Puts the window where it was, if that is still on a screen. */
+    /** Restores the window's saved bounds, if they are still on a screen. */
     public void restore(Stage stage) {
         Optional<Settings.Bounds> bounds = settings.bounds().filter(SettingsStore::isOnScreen);
         bounds.ifPresentOrElse(
@@ -219,7 +207,7 @@ public final class SettingsStore {
         });
     }
 
-    /** Writes what holds by now: whoever comes last does not write what was before. */
+    /** Always writes the latest settings, so that a delayed task cannot save outdated ones. */
     private synchronized Optional<String> write() {
         try {
             file.save(settings);

@@ -10,7 +10,7 @@ import java.util.Set;
 /** The commands of a cluster's page that a snapshot does not have. */
 final class SnapshotCommands {
 
-    /** Those that would write. */
+    /** The commands that modify keys. */
     static final Set<AppCommand> WRITES = Set.of(
             AppCommand.NEW_KEY,
             AppCommand.NEW_IN_ORDER,

@@ -17,7 +17,7 @@ import java.time.Instant;
 import java.util.Optional;
 import javafx.scene.control.Button;
 
-/** Says, while what is shown does not follow the cluster, how old it is and what can be done. */
+/** Shown while the page is out of date. States the age of the data and offers remedies. */
 final class StaleBanner {
 
     private final Banner banner = new Banner();
@@ -76,7 +76,7 @@ final class StaleBanner {
         return banner;
     }
 
-    /** Says how it is now; to be called again as time goes on. */
+    /** Updates the banner. Call it periodically, since the text includes the age of the data. */
     void show(ConnectionStatus now) {
         if (now.state() == ConnectionStatus.State.OUTDATED) {
             say("stale.outdated", "", refresh);

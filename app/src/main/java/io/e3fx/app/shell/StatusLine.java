@@ -15,7 +15,7 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.StackPane;
 import org.controlsfx.control.StatusBar;
 
-/** The line at the bottom: whether what is shown is live, where it is read from, and how far it has come. */
+/** The status bar: the connection state, the member being read from, and the current revision. */
 final class StatusLine {
 
     private final PageContext context;

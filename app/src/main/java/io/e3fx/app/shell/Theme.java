@@ -21,19 +21,15 @@ import javafx.collections.ListChangeListener;
 import javafx.scene.Scene;
 import javafx.stage.Window;
 
-/**
- * The colours of all windows, light, dark, or as the system has it, and how large everything in them is; both change at
- * once. Confined to the FX thread.
- */
+/** The colour theme and zoom level of all windows. Changes apply immediately. Confined to the FX thread. */
 public final class Theme implements AutoCloseable {
 
-    /** How large everything is at first. */
     static final int WHOLE_PERCENT = 100;
 
-    /** What can be chosen, from small to large. */
+    /** The available zoom levels in percent, ascending. */
     static final List<Integer> ZOOMS = List.of(80, 90, WHOLE_PERCENT, 110, 125, 150, 175, 200);
 
-    /** A length in a style sheet; hairlines stay as they are. */
+    /** Matches pixel lengths in a style sheet, except 1px hairlines, which are not scaled. */
     private static final Pattern LENGTH = Pattern.compile("(?<![\\w.])(?!1px)(\\d+)px");
 
     private static final String COMMON_NAME = "app.css";
@@ -41,7 +37,7 @@ public final class Theme implements AutoCloseable {
     private static final String LIGHT = sheet("light.css");
     private static final String DARK = sheet("dark.css");
 
-    /** For a screen without a compositor: what a menu has around it, its shadow and round corners, would be white there. */
+    /** For displays without a compositor, where a menu's shadow and rounded corners would be drawn white. */
     private static final String OPAQUE = sheet("opaque.css");
 
     private final ObjectProperty<Settings.Appearance> appearance;
@@ -49,7 +45,7 @@ public final class Theme implements AutoCloseable {
     private String common = COMMON;
     private final Subscriptions subscriptions = new Subscriptions();
 
-    /** Dresses all windows that are shown from now on. */
+    /** Applies the theme to every window that is shown from now on. */
     public Theme(Settings.Appearance beginning) {
         this.appearance = new SimpleObjectProperty<>(beginning);
         ListChangeListener<Window> dressing = change -> {
@@ -67,17 +63,15 @@ public final class Theme implements AutoCloseable {
         subscriptions.add(Platform.getPreferences().colorSchemeProperty().subscribe(_ -> apply()));
     }
 
-    /** What was chosen. */
     public ObjectProperty<Settings.Appearance> appearanceProperty() {
         return appearance;
     }
 
-    /** How large everything is. */
     public ObjectProperty<Integer> zoomPercentProperty() {
         return zoomPercent;
     }
 
-    /** Makes everything larger by so many steps, or smaller. */
+    /** Zooms in by the given number of steps, or out if it is negative. */
     void zoom(int steps) {
         int now = ZOOMS.indexOf(zoomPercent.get());
         zoomPercent.set(ZOOMS.get(Math.clamp(now + steps, 0, ZOOMS.size() - 1)));
@@ -92,12 +86,12 @@ public final class Theme implements AutoCloseable {
         };
     }
 
-    /** From dark to light or the other way round. */
+    /** Switches between the light and dark themes. */
     public void toggle() {
         appearance.set(isDark() ? Settings.Appearance.LIGHT : Settings.Appearance.DARK);
     }
 
-    /** Gives a scene the colours before its window is shown. */
+    /** Applies the style sheets to a scene, even before its window is shown. */
     public void dress(Scene scene) {
         scene.getStylesheets().setAll(common, isDark() ? DARK : LIGHT);
         if (!Platform.isSupported(ConditionalFeature.TRANSPARENT_WINDOW)) {
@@ -122,7 +116,7 @@ public final class Theme implements AutoCloseable {
         }
     }
 
-    /** The common sheet with all its lengths so much larger. */
+    /** Returns the URL of the common style sheet with its lengths scaled by this percentage. */
     private static String zoomed(int percent) {
         if (percent == WHOLE_PERCENT) {
             return COMMON;

@@ -11,13 +11,13 @@ import javafx.scene.control.Button;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 
-/** Remarks at the lower right that go away by themselves, three at most. */
+/** Shows up to three transient messages in the lower right corner. */
 final class Toasts extends VBox {
 
     private static final Duration SHORT = Duration.ofSeconds(3);
     private static final Duration LONG = Duration.ofSeconds(12);
 
-    /** What is offered has to be read, thought about and reached. */
+    /** A toast with a button stays long enough to read it, decide, and click. */
     private static final Duration OFFERED = Duration.ofSeconds(10);
 
     private static final int MOST = 3;

@@ -28,7 +28,7 @@ import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 
-/** The tools of each cluster's page, in the order of their panes, sections and pages. A new one is one line here. */
+/** The tools of each cluster's page, in the order of their panes, sections and pages. Register a new tool here. */
 final class Tools {
 
     private static final List<Kind> ALL = List.of(
@@ -83,7 +83,7 @@ final class Tools {
 
     private Tools() {}
 
-    /** What the menu has of them at this place. */
+    /** The tools' commands for this place in the menu. */
     static List<AppCommand> commands(AppCommand.Place place) {
         return ALL.stream()
                 .flatMap(kind -> kind.commands().stream())
@@ -91,7 +91,7 @@ final class Tools {
                 .toList();
     }
 
-    /** Makes them for a page. */
+    /** Creates the tools for a page. */
     static List<Tool> of(Page page, ClusterViewModel cluster) {
         return ALL.stream()
                 .flatMap(kind -> kind.create().apply(page, cluster).stream())

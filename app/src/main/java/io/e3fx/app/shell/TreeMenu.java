@@ -28,8 +28,8 @@ import javafx.scene.input.KeyCombination;
 import javafx.scene.input.KeyEvent;
 
 /**
- * What can be done in the tree: as a menu, and by keys. The keys that the menu shows are taken by the tree and by the
- * window's menu: a menu that belongs to no control only shows them. Confined to the FX thread.
+ * The tree's context menu and keyboard shortcuts. The menu is not attached to a control, so it only displays the
+ * shortcuts; the tree and the menu bar handle them. Confined to the FX thread.
  */
 final class TreeMenu {
 

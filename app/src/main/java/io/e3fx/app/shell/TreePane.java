@@ -39,7 +39,7 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 
-/** The key tree with its filter, its buttons and its menu, and what is said while there are no keys. */
+/** The key tree with its filter, buttons and context menu, and a placeholder while there are no keys. */
 final class TreePane extends BorderPane implements AutoCloseable {
 
     private final KeyTreeViewModel model;
@@ -139,18 +139,18 @@ final class TreePane extends BorderPane implements AutoCloseable {
         filter.selectAll();
     }
 
-    /** Marks the keys into which something is typed and not saved. */
+    /** Marks the keys that have unsaved edits. */
     void showDrafts(ObservableValue<Set<Key>> keys) {
         tree.setDrafts(keys);
     }
 
-    /** Marks the keys and directories that a person comes back to, and those that a person is told of. */
+    /** Marks the bookmarked and the watched keys and directories. */
     void showMarks(ObservableValue<List<Key>> bookmarks, ObservableValue<List<Key>> watched) {
         tree.setBookmarks(bookmarks);
         tree.setWatched(watched);
     }
 
-    /** Puts the focus on the tree, or while it has no keys on what can be done about that. */
+    /** Focuses the tree, or the New Key button if the tree is empty. */
     void focusTree() {
         (empty.isVisible() ? firstKey : tree.control()).requestFocus();
     }
@@ -189,7 +189,7 @@ final class TreePane extends BorderPane implements AutoCloseable {
         });
     }
 
-    /** What is typed in the tree goes into the filter; a slash begins a path. */
+    /** Redirects typing in the tree to the filter, where a leading slash starts a path. */
     private void typed(KeyEvent typed) {
         String text = typed.getCharacter();
         boolean isText = !text.isBlank()

@@ -8,12 +8,11 @@ import io.e3fx.app.value.ValueChoices;
 import io.e3fx.app.value.ValuePane;
 import java.util.function.Consumer;
 
-/** What can be done with the value that is shown. Confined to the FX thread. */
+/** The commands on the displayed value. Confined to the FX thread. */
 final class ValueCommands {
 
     private ValueCommands() {}
 
-    /** Lets the menu do all this. */
     static void register(CommandTable table, EditorView editor, ValueChoices choices) {
         table.on(AppCommand.FIND, finding(editor, Finder::find))
                 .on(AppCommand.REPLACE, finding(editor, Finder::replace))
@@ -29,12 +28,12 @@ final class ValueCommands {
                                 .set(!choices.wrapsProperty().get()));
     }
 
-    /** Finds in what is in sight: the value, a comparison, or the result of a merge. */
+    /** Searches the visible text: the value, a comparison, or a merge result. */
     private static Runnable finding(EditorView editor, Consumer<Finder> action) {
         return () -> editor.shownFinder().ifPresent(action);
     }
 
-    /** A value that a comparison or a merge hides is left as it is. */
+    /** The action does nothing while a comparison or a merge hides the value. */
     private static Runnable value(EditorView editor, Consumer<ValuePane> action) {
         return () -> editor.shownValue().ifPresent(action);
     }

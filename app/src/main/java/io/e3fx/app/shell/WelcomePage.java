@@ -36,18 +36,18 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 
-/** The first page: start a local cluster, connect to one, or go on with one that was used before. */
+/** The welcome page: start a local cluster, connect to a cluster, or reopen a known one. */
 final class WelcomePage extends ScrollPane implements AutoCloseable {
 
-    /** Ways to a cluster. */
+    /** The ways to connect to a cluster. */
     interface Connecting extends ConnectionsView.Actions {
-        /** Shows a cluster of which only the address was entered, with the default separator. */
+        /** Opens a cluster by its address only, with the default separator. */
         void openNew(ClusterAccess access);
 
-        /** Looks step by step why there is no connection. */
+        /** Runs the connection check to diagnose a failure. */
         void check(String addresses);
 
-        /** Asks for a user, files for TLS and more. */
+        /** Opens the Connect dialog with the advanced fields, such as user and TLS. */
         void ask(String addresses);
     }
 
@@ -69,13 +69,10 @@ final class WelcomePage extends ScrollPane implements AutoCloseable {
     private LocalCard localCard;
 
     /**
-     * The page.
+     * Creates the page.
      *
-     * @param clusters those on this machine
-     * @param local what can be done to them
-     * @param connecting shows others
-     * @param openSnapshot asks for a snapshot
-     * @param copy puts a line on the clipboard
+     * @param openSnapshot prompts for a snapshot to open
+     * @param copy copies a command to the clipboard
      */
     WelcomePage(
             LocalClusters clusters,
@@ -96,7 +93,7 @@ final class WelcomePage extends ScrollPane implements AutoCloseable {
         cards.getChildren().setAll(localCard, connectCard());
         cards.getStyleClass().add("choice-cards");
         cards.setAlignment(Pos.TOP_CENTER);
-        // What a failed start says makes a card higher: then the page scrolls.
+        // An error message makes a card taller; the page should then scroll.
         cards.setMinHeight(USE_PREF_SIZE);
         recent.getStyleClass().add("recent");
         Label promise = Nodes.label(texts.get("welcome.promise"), "promise");
@@ -125,7 +122,7 @@ final class WelcomePage extends ScrollPane implements AutoCloseable {
         setFitToHeight(true);
     }
 
-    /** Shows how the start of this cluster goes on, until it is done or its failure is forgotten. */
+    /** Shows the cluster's startup progress until it completes or its failure is dismissed. */
     void showStart(LocalViewModel cluster) {
         if (localCard.isFor(cluster)) {
             return;
@@ -135,7 +132,7 @@ final class WelcomePage extends ScrollPane implements AutoCloseable {
         cards.getChildren().set(0, localCard);
     }
 
-    /** Whether the card says what happens to this cluster. */
+    /** Whether the local cluster card currently shows this cluster. */
     boolean shows(LocalViewModel cluster) {
         return localCard.isFor(cluster);
     }
@@ -148,12 +145,11 @@ final class WelcomePage extends ScrollPane implements AutoCloseable {
                 context.texts());
     }
 
-    /** Shows these connections. */
     void showConnections(List<Connection> kept) {
         connections.show(kept);
     }
 
-    /** Shows these addresses, the last one that was used first. */
+    /** Shows the recent addresses, most recent first. */
     void showRecent(List<String> addresses) {
         recent.getChildren().setAll(Nodes.label(context.texts().get("recent.title"), "section-title"));
         if (addresses.isEmpty()) {
@@ -188,7 +184,7 @@ final class WelcomePage extends ScrollPane implements AutoCloseable {
         return hero;
     }
 
-    /** Lines for the member that answers, or will. */
+    /** Shows example commands for a member's current or planned address. */
     private void showFirstSteps(Endpoint address, Consumer<String> copy) {
         firstSteps.getChildren().setAll(Nodes.label(context.texts().get("steps.title"), "section-title"));
         for (ApiVersion api : List.of(ApiVersion.V3, ApiVersion.V2)) {
@@ -262,7 +258,7 @@ final class WelcomePage extends ScrollPane implements AutoCloseable {
         context.background().runInterruptibly(() -> search(text), found -> answered(text, found));
     }
 
-    /** A cluster with the API that it is best shown by; absent when there is no connection. */
+    /** Connects and detects the best API to show; empty if the connection fails. */
     private Optional<ClusterAccess> search(String text) throws InterruptedException {
         try {
             ClusterAccess access = ConnectForm.of(text).access().in(context.environment());

@@ -45,8 +45,8 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 
 /**
- * The pages of one keyspace behind the navigation rail, with the member strip above them.
- * Lays out and connects; what can be done to keys is in {@link KeyCommands}, what is known in {@link ClusterViewModel}.
+ * The pages of one keyspace, with the navigation rail and the member strip. This class does layout and wiring; the key
+ * commands are in {@link KeyCommands} and the state is in {@link ClusterViewModel}.
  */
 public final class Workspace extends BorderPane implements AutoCloseable {
 
@@ -87,7 +87,7 @@ public final class Workspace extends BorderPane implements AutoCloseable {
     private final CommandTable commands = new CommandTable();
     private final Subscriptions subscriptions = new Subscriptions();
 
-    /** Shows the cluster and takes up its connection; both end with the page. */
+    /** Builds the page and connects to the cluster. Closing the page also closes {@code cluster}. */
     Workspace(
             ClusterViewModel cluster,
             ObservableValue<KeyCounts> counts,
@@ -182,7 +182,6 @@ public final class Workspace extends BorderPane implements AutoCloseable {
         cluster.start();
     }
 
-    /** What is known of the cluster. */
     public ClusterViewModel cluster() {
         return cluster;
     }
@@ -192,27 +191,23 @@ public final class Workspace extends BorderPane implements AutoCloseable {
         return memberData.shownProperty().get();
     }
 
-    /** The words of this page. */
+    /** The variant of the texts for this page's API. */
     Texts texts() {
         return texts;
     }
 
-    /** The key tree. */
     public KeyTreeViewModel keys() {
         return cluster.keys();
     }
 
-    /** The chosen key. */
     public EditorViewModel editor() {
         return cluster.editor();
     }
 
-    /** The members. */
     public MembersViewModel members() {
         return cluster.members();
     }
 
-    /** Where the dividers are. */
     public Settings.Dividers dividers() {
         double[] positions = split.getDividerPositions();
         return new Settings.Dividers(
@@ -222,7 +217,7 @@ public final class Workspace extends BorderPane implements AutoCloseable {
                 memory.columnsProperty().get());
     }
 
-    /** Does what the command stands for on this page; false if that is nothing. */
+    /** Runs the command. Returns false if this page has no action for it. */
     public boolean run(AppCommand command) {
         return commands.run(command);
     }
@@ -267,13 +262,16 @@ public final class Workspace extends BorderPane implements AutoCloseable {
         });
     }
 
-    /** Says how old what is shown is; to be called again as time goes on. */
+    /** Updates the displayed ages and downtimes. Call it periodically. */
     void tick() {
         stale.show(cluster.statusProperty().get());
         membersView.tick();
     }
 
-    /** Prompts for a password, or replaces this page, if needed. Not for listeners of the status, which this may remove. */
+    /**
+     * Prompts for a password, or replaces this page, if needed. Do not call it from a status listener, which it may
+     * remove.
+     */
     void recover() {
         recovery.check(cluster.statusProperty().get());
     }
@@ -311,7 +309,7 @@ public final class Workspace extends BorderPane implements AutoCloseable {
                 });
     }
 
-    /** This page has the journal of what is restored. */
+    /** Runs on the destination page, so that its journal records the restored keys. */
     private void restore(ClusterViewModel snapshot, List<Key> keys) {
         panes.showKeys();
         for (Tool tool : tools) {
@@ -371,7 +369,9 @@ public final class Workspace extends BorderPane implements AutoCloseable {
                 .on(AppCommand.FOCUS_TOOLS, this::focusTools);
     }
 
-    /** Undo and redo, which may be meant for a text field, decide for themselves. */
+    /**
+     * Whether the command needs the Keys page. Undo and redo may target a text field, so they switch pages themselves.
+     */
     private static boolean actsOnKeys(AppCommand command) {
         return switch (command.place()) {
             case WINDOW, RAIL, CLUSTER, EDIT -> false;
@@ -412,7 +412,7 @@ public final class Workspace extends BorderPane implements AutoCloseable {
                 .map(path -> texts.get("readOnly.denied", path));
     }
 
-    /** The other page has the journal of what is written there. */
+    /** The destination page does the copy, so that its journal records the writes. */
     private void copyToOtherApi(PagesHost host) {
         List<Key> keys = operations.chosenOrAll();
         host.showOtherApi().ifPresent(other -> other.operations.takeOver(cluster, keys));
@@ -444,7 +444,7 @@ public final class Workspace extends BorderPane implements AutoCloseable {
         return cluster.session().access().places();
     }
 
-    /** The same key leads into the tools and out again. */
+    /** The same shortcut focuses the drawer and closes it again. */
     private void focusTools() {
         if (panes.drawer().hasFocus()) {
             panes.drawer().close();

@@ -1,4 +1,4 @@
-/** The window: menu, the layout of pages, status bar, theme, and what is remembered. */
+/** The main window: menu, page layout, status bar, theme and saved settings. */
 @NullMarked
 package io.e3fx.app.shell;
 

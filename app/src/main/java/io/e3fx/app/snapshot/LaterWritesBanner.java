@@ -4,7 +4,7 @@ import io.e3fx.app.fx.Banner;
 import io.e3fx.app.fx.Texts;
 import io.e3fx.snapshot.LaterWrites;
 
-/** Words the warning that a member's database lacks writes of its WAL, or may. */
+/** Warns that a member's WAL has, or may have, writes that are missing from its database. */
 public final class LaterWritesBanner {
 
     private LaterWritesBanner() {}

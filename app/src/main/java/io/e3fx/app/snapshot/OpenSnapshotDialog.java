@@ -21,7 +21,7 @@ import javafx.scene.control.ProgressBar;
 import javafx.stage.Window;
 import javafx.util.Subscription;
 
-/** Asks for a snapshot and opens it, with progress. Closing the dialog cancels that. */
+/** Prompts for a snapshot and opens it with a progress bar. Closing the dialog cancels the operation. */
 public final class OpenSnapshotDialog extends RequestDialog {
 
     private static final Duration TICK = Duration.ofMillis(100);
@@ -37,10 +37,10 @@ public final class OpenSnapshotDialog extends RequestDialog {
     private Subscription opening = Subscription.EMPTY;
 
     /**
-     * Opens nothing yet.
+     * Creates the dialog.
      *
-     * @param separator of the names in keys
-     * @param show receives the session, and closes it later
+     * @param separator the character between the segments of a key
+     * @param show receives the session, and is responsible for closing it
      */
     public OpenSnapshotDialog(
             Window owner, char separator, Background background, Texts texts, Consumer<SnapshotSession> show) {
@@ -111,7 +111,7 @@ public final class OpenSnapshotDialog extends RequestDialog {
         });
     }
 
-    /** Returns why the file could not be opened. */
+    /** Opens the file. Returns the error message, if any. */
     private Optional<String> read(Path file, CompletableFuture<SnapshotSession> opened) throws InterruptedException {
         if (!Files.isRegularFile(SnapshotFile.locate(file))) {
             return Optional.of(

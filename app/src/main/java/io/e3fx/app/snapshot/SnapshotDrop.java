@@ -6,7 +6,7 @@ import javafx.scene.Scene;
 import javafx.scene.input.DragEvent;
 import javafx.scene.input.TransferMode;
 
-/** Accepts files from other programs anywhere in a scene where no control takes them. */
+/** Accepts a file dropped from another program anywhere in a scene, unless a control handles the drop. */
 public final class SnapshotDrop {
 
     private SnapshotDrop() {}

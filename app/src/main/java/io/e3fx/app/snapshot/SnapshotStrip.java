@@ -18,7 +18,7 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 
-/** Describes the snapshot above every page of its tab, and offers what can be done with it. */
+/** The strip above every page of a snapshot's tab, with a summary and the snapshot's actions. */
 public final class SnapshotStrip extends VBox {
 
     /**

@@ -21,7 +21,7 @@ import java.util.function.Consumer;
 /** One {@code ssh -N -D} process, from its start to its exit. Used once, by one thread; interruption stops the process. */
 final class SshAttempt {
 
-    /** Not ssh's ConnectTimeout, which would keep running while the user answers the prompt of a jump host. */
+    /** Used instead of ssh's ConnectTimeout, which keeps running while the user answers a jump host's prompt. */
     private static final Duration LOGIN_TIMEOUT = Duration.ofSeconds(60);
 
     private static final int MAX_LINES = 20;
@@ -29,20 +29,21 @@ final class SshAttempt {
     /** Stops ssh when the app's end of the pipe closes, even after SIGKILL: {@code ssh -N} ignores its input. */
     private static final String WATCHDOG = "trap '' INT HUP; read -r line; kill \"$1\"; rm -r \"$2\"";
 
-    /** Options of ssh_config(5) that would break the tunnel. Those that decide how to log in stay the user's. */
+    /** Overrides the ssh_config(5) options that would break the tunnel. The user's login options are left alone. */
     private static final List<String> OVERRIDES = List.of(
-            // An older ssh rejects some of the others. This replaces the user's own list, so it must match everything.
+            // An older ssh rejects some of the options below. This replaces the user's own list, so it must match
+            // everything.
             "IgnoreUnknown=*",
             "ServerAliveInterval=10",
             "ServerAliveCountMax=3",
             // A shared connection or a background process would outlive this one, and with it the forwarding.
             "ControlPath=none",
             "ForkAfterAuthentication=no",
-            // It would clear -D, too.
+            // Clearing forwardings would also clear -D.
             "ClearAllForwardings=no",
             // A LocalForward of the user's configuration may be in use by a terminal.
             "ExitOnForwardFailure=no",
-            // It would close a quiet watch.
+            // A timeout would close an idle watch.
             "ChannelTimeout=none",
             "RemoteCommand=none",
             "RequestTTY=no",
@@ -62,8 +63,8 @@ final class SshAttempt {
     private boolean isReady;
 
     /**
-     * Whether {@code AddressFamily inet6} has kept ssh from listening on 127.0.0.1. That option is not overridden at once,
-     * because {@code inet} is what makes some hosts reachable.
+     * Whether {@code AddressFamily inet6} has kept ssh from listening on 127.0.0.1. The option is overridden only then,
+     * because some hosts are reachable only with the user's {@code AddressFamily inet}.
      */
     private boolean needsIpv4;
 
@@ -75,7 +76,7 @@ final class SshAttempt {
         this.onReady = onReady;
     }
 
-    /** Whether the user was prompted and the login failed all the same. */
+    /** Whether the user was prompted and the login still failed. */
     boolean hasPromptedInVain() {
         return hasPrompted && !isReady;
     }
@@ -172,7 +173,7 @@ final class SshAttempt {
             } else if (line.startsWith("Host key for ") && line.contains(" has changed")) {
                 return new SshFailure(host, Kind.CHANGED_KEY, offendingKey());
             } else if (line.contains("REVOKED HOST KEY") || line.contains("disabled to avoid man-in-the-middle")) {
-                // With StrictHostKeyChecking=no, ssh would go on.
+                // With StrictHostKeyChecking=no, ssh would continue.
                 return new SshFailure(host, Kind.CHANGED_KEY, offendingKey());
             } else if (line.contains("getaddrinfo(" + socks.getHostString() + ")") && !needsIpv4 && !isReady) {
                 needsIpv4 = true;
@@ -203,7 +204,7 @@ final class SshAttempt {
         return reply.isPresent();
     }
 
-    /** An absent line is the end of the output. */
+    /** Queues ssh's output line by line, and an empty {@code Optional} at the end. */
     private static void read(Process ssh, BlockingQueue<Optional<String>> output) {
         try (BufferedReader reader = ssh.inputReader(StandardCharsets.UTF_8)) {
             for (String line = reader.readLine(); line != null; line = reader.readLine()) {

@@ -10,7 +10,7 @@ import java.util.function.BiFunction;
  */
 public record SshFailure(SshHost host, Kind kind, String details) {
 
-    /** The causes, by what the user can do. */
+    /** The causes, grouped by remedy. */
     public enum Kind {
         /** ssh cannot be started. */
         NO_PROGRAM,
@@ -47,7 +47,7 @@ public record SshFailure(SshHost host, Kind kind, String details) {
         return (texts.apply("ssh.failure." + kind, new Object[] {host}) + " " + details).strip();
     }
 
-    /** Whether to reconnect without the user. Repeating a rejected login could lock the account. */
+    /** Whether to reconnect automatically. Repeating a rejected login could lock the account. */
     boolean isTransient() {
         return kind == Kind.TIMED_OUT || kind == Kind.DISCONNECTED;
     }

@@ -32,7 +32,7 @@ public record SshHost(String text) {
         return parts.matches() && (parts.group("port") == null || Integer.parseInt(parts.group("port")) <= MAX_PORT);
     }
 
-    /** The last arguments of ssh. */
+    /** The ssh arguments that name the destination. They must come last. */
     List<String> arguments() {
         Matcher parts = FORM.matcher(text);
         var _ = parts.matches();

@@ -3,10 +3,10 @@ package io.e3fx.app.ssh;
 import java.util.Optional;
 
 /**
- * A question of ssh: whether to trust a host key, or a password, passphrase or one-time code.
+ * An ssh prompt to trust a host key, or to enter a password, passphrase or one-time code.
  *
- * @param host the tunnel's host; the text names a jump host if it is about one
- * @param text as ssh wrote it
+ * @param host the tunnel's host, even if the prompt is about a jump host
+ * @param text the prompt as ssh wrote it
  */
 public record SshPrompt(SshHost host, String text) {
 

@@ -19,8 +19,8 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The tunnel to one SSH host. ssh runs while somebody holds the tunnel, and is restarted with back-off when the connection
- * drops. After a failure that needs the user, it waits for {@link #retry}. Thread-safe.
+ * The tunnel to one SSH host. ssh runs while the tunnel has at least one hold, and is restarted with back-off when the
+ * connection drops. After a failure that needs user action, it waits for {@link #retry}. Thread-safe.
  */
 public final class SshTunnel implements Tunnel {
 
@@ -62,12 +62,11 @@ public final class SshTunnel implements Tunnel {
         this.prompts = prompts;
     }
 
-    /** The host. */
     public SshHost host() {
         return host;
     }
 
-    /** Starts ssh unless it runs. Does not block. */
+    /** Acquires a hold, and starts ssh if it is not running. Does not block. */
     public synchronized Hold hold() {
         holders++;
         if (supervisor == null) {

@@ -25,13 +25,11 @@ public final class StorageTool implements Tool {
     /** Opens the page. */
     public static final AppCommand OPEN = new AppCommand(ID, Icon.STORAGE, "Shortcut+5", AppCommand.Place.RAIL);
 
-    /** Its menu commands. */
     public static final List<AppCommand> COMMANDS = List.of(OPEN);
 
     private final Page page;
     private final Subscriptions subscriptions = new Subscriptions();
 
-    /** For the keyspace of this page. */
     public StorageTool(Page page) {
         this.page = page;
     }

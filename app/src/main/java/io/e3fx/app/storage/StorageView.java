@@ -20,7 +20,10 @@ import javafx.scene.control.TabPane;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.VBox;
 
-/** The space against the quota, above the prefixes and keys on the left and the treemap on the right. */
+/**
+ * The Storage page: database size against the quota at the top, prefixes and keys on the left, and the treemap on the
+ * right.
+ */
 final class StorageView extends BorderPane {
     private final StorageTexts texts;
     private final Consumer<Bytes> openKey;

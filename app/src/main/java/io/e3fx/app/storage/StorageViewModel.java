@@ -33,7 +33,7 @@ final class StorageViewModel {
     private final ObjectProperty<Optional<Usage>> usage = new SimpleObjectProperty<>(Optional.empty());
     private Subscription running = Subscription.EMPTY;
 
-    /** Tells the progress of a cancelled scan from that of the next one. */
+    /** Distinguishes late progress reports of a cancelled scan from those of the next one. */
     private int generation;
 
     StorageViewModel(Source source, Background background) {

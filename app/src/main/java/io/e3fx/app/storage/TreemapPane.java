@@ -154,7 +154,7 @@ final class TreemapPane extends BorderPane {
                 .findFirst();
     }
 
-    /** The tree sorts the items' children by its columns. */
+    /** Sorts explicitly, because the tree reorders the children by its own sort column. */
     private static List<TreeItem<UsageNode>> largestFirst(TreeItem<UsageNode> parent) {
         return parent.getChildren().stream()
                 .sorted(Comparator.comparingLong(item -> -item.getValue().totalBytes()))

@@ -11,7 +11,7 @@ import io.e3fx.app.page.ToolPanes;
 import io.e3fx.icons.Icon;
 import javafx.beans.property.StringProperty;
 
-/** The pane of what is typed and not saved, in open tabs and closed ones. Confined to the FX thread. */
+/** The Drafts pane, which lists the unsaved edits of both open and closed tabs. Confined to the FX thread. */
 public final class DraftsTool implements Tool {
 
     private final Page page;
@@ -19,7 +19,6 @@ public final class DraftsTool implements Tool {
     private final KeyTabsViewModel tabs;
     private final Subscriptions subscriptions = new Subscriptions();
 
-    /** For the cluster of this page. */
     public DraftsTool(Page page, KeyTabsViewModel tabs) {
         this.page = page;
         this.editor = page.cluster().editor();
@@ -42,7 +41,7 @@ public final class DraftsTool implements Tool {
                         keys.isEmpty() ? page.text("drafts.title") : page.text("drafts.title.count", keys.size()))));
     }
 
-    /** Says what becomes of the drafts, and ends. */
+    /** Notifies the user of any remaining drafts and closes the pane. */
     @Override
     public void close() {
         int count = editor.draftKeys().size();

@@ -19,7 +19,7 @@ import javafx.scene.input.MouseButton;
 import javafx.scene.input.MouseEvent;
 import javafx.scene.layout.HBox;
 
-/** One tab of the strip: glyph, title, a dot while there is a draft, and what closes it. */
+/** One tab of the strip: icon, title, a dot if there is a draft, and a close button. */
 final class KeyTabHandle extends HBox {
 
     private static final PseudoClass SELECTED = PseudoClass.getPseudoClass("selected");

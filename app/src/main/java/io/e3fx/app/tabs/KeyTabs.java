@@ -13,23 +13,23 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The open keys and directories. One tab at most is a preview, which the next key that is looked at takes over; all
- * others stay until they are closed. A key is open once. Immutable.
+ * The open keys and directories, with one tab each. At most one tab is a preview, which is reused for the next key
+ * shown; the others are pinned until closed. Immutable.
  *
  * @param tabs from left to right
- * @param shown the path of the tab that is shown; absent when none is open
+ * @param shown the path of the active tab; absent if no tab is open
  */
 public record KeyTabs(List<Tab> tabs, Optional<Key> shown) {
 
-    /** Nobody finds one among more; beyond, the one that was not shown for longest is closed. */
+    /** More tabs would be unmanageable. Beyond this limit, the least recently shown tab is closed. */
     public static final int MOST_TABS = 30;
 
     /**
      * One tab.
      *
-     * @param path the whole path of the key or directory
-     * @param isPinned whether it stays when another key is looked at
-     * @param shownAs the how many-th showing was its last
+     * @param path the full path of the key or directory
+     * @param isPinned whether the tab stays open when another key is shown
+     * @param shownAs the sequence number of its last activation
      */
     public record Tab(Key path, boolean isPinned, long shownAs) {
         private Tab pinned() {
@@ -41,20 +41,18 @@ public record KeyTabs(List<Tab> tabs, Optional<Key> shown) {
         tabs = List.copyOf(tabs);
     }
 
-    /** None is open. */
     public static KeyTabs none() {
         return new KeyTabs(List.of(), Optional.empty());
     }
 
-    /** The tab of this path. */
     public Optional<Tab> tab(Key path) {
         return tabs.stream().filter(tab -> tab.path().equals(path)).findFirst();
     }
 
     /**
-     * Shows this path: in its tab if it has one, else in the preview.
+     * Shows the path in its existing tab, or else in the preview tab.
      *
-     * @param isKept which paths must not be closed to make room
+     * @param isKept the paths whose tabs are closed last when there are too many
      */
     KeyTabs show(Key path, Predicate<Key> isKept) {
         List<Tab> next = new ArrayList<>(tabs);
@@ -72,7 +70,7 @@ public record KeyTabs(List<Tab> tabs, Optional<Key> shown) {
         return new KeyTabs(next, Optional.of(path)).bounded(isKept);
     }
 
-    /** Lets the tab of this path stay, if it has one. */
+    /** Pins the path's tab, if it has one. */
     KeyTabs pin(Key path) {
         return new KeyTabs(
                 tabs.stream()
@@ -81,7 +79,7 @@ public record KeyTabs(List<Tab> tabs, Optional<Key> shown) {
                 shown);
     }
 
-    /** Without these; if the shown one is among them, the one that was shown last before is. */
+    /** Closes the matching tabs. If the active tab is closed, the most recently shown remaining tab becomes active. */
     KeyTabs close(Predicate<Key> isClosed) {
         List<Tab> left = tabs.stream().filter(tab -> !isClosed.test(tab.path())).toList();
         Optional<Key> next = shown.filter(path -> !isClosed.test(path))
@@ -91,7 +89,7 @@ public record KeyTabs(List<Tab> tabs, Optional<Key> shown) {
         return new KeyTabs(left, next);
     }
 
-    /** The tabs that stay; when they are too many, those that were shown last. */
+    /** Returns the pinned tabs to persist: the most recently shown ones, if there are too many. */
     public OpenTabs staying() {
         List<Tab> pinned = tabs.stream().filter(Tab::isPinned).toList();
         Set<Key> latest = pinned.stream()
@@ -103,7 +101,7 @@ public record KeyTabs(List<Tab> tabs, Optional<Key> shown) {
                 pinned.stream().map(Tab::path).filter(latest::contains).toList(), shown);
     }
 
-    /** With tabs of before to the left of what is open already, as far as there is room; what is shown stays. */
+    /** Inserts saved tabs to the left of the open ones, up to the limit. The active tab does not change. */
     KeyTabs withBefore(OpenTabs before) {
         Stream<Tab> returning = before.paths().stream()
                 .filter(path -> tab(path).isEmpty())
@@ -113,7 +111,7 @@ public record KeyTabs(List<Tab> tabs, Optional<Key> shown) {
         return before.paths().stream().reduce(next, KeyTabs::pin, (_, last) -> last);
     }
 
-    /** The path so many tabs further to the right than the shown one, round the end. */
+    /** Returns the path {@code distance} tabs to the right of the active one, wrapping around. */
     Optional<Key> neighbour(int distance) {
         int now = shown.map(path -> place(tab -> tab.path().equals(path))).orElse(-1);
         return now < 0
@@ -123,8 +121,7 @@ public record KeyTabs(List<Tab> tabs, Optional<Key> shown) {
     }
 
     /**
-     * What each tab is called: the last part of its path, and before it as many parts as it takes to tell it from the
-     * others.
+     * Returns each tab's title: the shortest run of trailing path segments that distinguishes it from the other tabs.
      */
     public Map<Key, String> titles() {
         Map<Key, String> titles = new HashMap<>();
@@ -146,7 +143,7 @@ public record KeyTabs(List<Tab> tabs, Optional<Key> shown) {
                 .anyMatch(other -> !other.equals(path) && end(other, parts).equals(title));
     }
 
-    /** The last parts of a path; a leading slash counts as one more. */
+    /** Returns the last segments of a path. A leading slash counts as a segment. */
     private static String end(Key path, int parts) {
         if (path.parent().isRoot()) {
             return parts == 1 && !path.isRoot() ? path.label().replaceFirst("^/", "") : path.label();

@@ -28,23 +28,23 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 
 /**
- * The open keys and directories as a strip of tabs. What does not fit is scrolled to, and is in a list at the end. The
- * arrow keys go through the tabs, Delete closes one.
+ * The tab strip for open keys and directories. If the tabs overflow, the strip scrolls and a menu at its end lists
+ * them. The arrow keys switch tabs, and Delete closes one.
  */
 public final class KeyTabsView extends HBox implements AutoCloseable {
 
-    /** What the strip asks of the window around it. */
+    /** Actions that the strip delegates to the enclosing window. */
     public interface Host {
         /** Whether this is a directory, as far as is known. */
         boolean isDirectory(Key path);
 
-        /** Closes these tabs, and says what becomes of their drafts. */
+        /** Closes the matching tabs, and notifies the user that their drafts are retained. */
         void close(Predicate<Key> isClosed);
 
         /** Puts a path on the clipboard. */
         void copyPath(Key path);
 
-        /** Puts the focus on what is shown. */
+        /** Focuses the content of the active tab. */
         void focusContent();
     }
 
@@ -58,13 +58,16 @@ public final class KeyTabsView extends HBox implements AutoCloseable {
     private final Map<Key, KeyTabHandle> handles = new HashMap<>();
     private final Subscriptions subscriptions = new Subscriptions();
 
-    /** How much wider than this the tabs were at the last layout. Only a change brings back who has scrolled away. */
+    /**
+     * The overflow width at the last layout. The active tab is revealed only when this changes, so that manual
+     * scrolling is not undone.
+     */
     private double excess;
 
     /**
-     * Shows the model.
+     * Creates the strip.
      *
-     * @param drafts the keys with something typed and not saved
+     * @param drafts the keys that have drafts
      */
     public KeyTabsView(KeyTabsViewModel model, ObservableValue<Set<Key>> drafts, Host host, Texts texts) {
         this.model = model;
@@ -131,7 +134,7 @@ public final class KeyTabsView extends HBox implements AutoCloseable {
         return new KeyTabHandle(path, model, host, texts);
     }
 
-    /** Scrolls as little as it takes to have the tab in sight. */
+    /** Scrolls just enough to make the tab visible. */
     private void reveal(Node handle) {
         scroll.applyCss();
         scroll.layout();
@@ -149,7 +152,9 @@ public final class KeyTabsView extends HBox implements AutoCloseable {
         }
     }
 
-    /** Decides on the list of all tabs here: what a part changes while it is laid out may be forgotten by the toolkit. */
+    /**
+     * Shows or hides the overflow menu here, because JavaFX may lose changes that a child makes during its own layout.
+     */
     @Override
     protected void layoutChildren() {
         double now = strip.prefWidth(-1) - getWidth() + snappedLeftInset() + snappedRightInset();
@@ -161,7 +166,7 @@ public final class KeyTabsView extends HBox implements AutoCloseable {
         }
     }
 
-    /** A wheel that only turns up and down goes through the tabs, too. */
+    /** Lets a vertical mouse wheel scroll the strip too. */
     private void scrolled(ScrollEvent turn) {
         double hidden = strip.getWidth() - scroll.getViewportBounds().getWidth();
         double way = turn.getDeltaX() == 0 ? turn.getDeltaY() : turn.getDeltaX();

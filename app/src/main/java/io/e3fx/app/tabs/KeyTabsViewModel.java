@@ -15,20 +15,22 @@ public final class KeyTabsViewModel {
     private final ReadOnlyObjectWrapper<KeyTabs> tabs = new ReadOnlyObjectWrapper<>(KeyTabs.none());
 
     /**
-     * None is open.
+     * Creates a model with no tabs.
      *
-     * @param drafts the keys with something typed and not saved: their tabs stay
+     * @param drafts the keys that have drafts, whose tabs are pinned
      */
     public KeyTabsViewModel(Supplier<Set<Key>> drafts) {
         this.drafts = drafts;
     }
 
-    /** What is open, and which of it is shown. */
     public ReadOnlyObjectProperty<KeyTabs> tabsProperty() {
         return tabs.getReadOnlyProperty();
     }
 
-    /** Shows a key or directory: in its tab, else in the preview. A key with a draft has a tab that stays. */
+    /**
+     * Shows a key or directory in its existing tab, or else in the preview tab. The tab is pinned if the key has a
+     * draft.
+     */
     public void show(Key path) {
         set(tabs.get().show(path, drafts.get()::contains));
         if (drafts.get().contains(path)) {
@@ -36,22 +38,21 @@ public final class KeyTabsViewModel {
         }
     }
 
-    /** Shows a key or directory in a tab that stays. */
+    /** Shows a key or directory in a pinned tab. */
     public void open(Key path) {
         show(path);
         pin(path);
     }
 
-    /** Lets the tab of this key stay, if it has one. */
+    /** Pins the key's tab, if it has one. */
     public void pin(Key path) {
         set(tabs.get().pin(path));
     }
 
     /**
-     * Opens the tabs of before again. The one that was shown is shown again, unless somebody has looked at something else
-     * by now.
+     * Reopens saved tabs. The saved active tab is shown unless the user has already navigated elsewhere.
      *
-     * @param first what is shown when a cluster is opened; its preview gives way
+     * @param first the path shown when a cluster is opened; its preview tab is closed in favour of the saved one
      */
     public void openAgain(OpenTabs before, Key first) {
         boolean isUntouched =

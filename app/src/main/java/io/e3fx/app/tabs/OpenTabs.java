@@ -6,17 +6,17 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Which keys and directories were open in tabs that stay, for the next time that the cluster is opened. Immutable.
+ * The pinned tabs, saved for the next time the cluster is opened. Immutable.
  *
  * @param paths from left to right
- * @param shown the one that was shown; absent when it was none of these
+ * @param shown the active tab; absent if it is not among the paths
  */
 public record OpenTabs(List<Key> paths, Optional<Key> shown) {
 
-    /** Each is asked for when the cluster is opened again, and takes room in the strip. */
+    /** Each tab costs a request when the cluster is reopened, and takes space in the strip. */
     public static final int MOST_TABS = 20;
 
-    /** They are kept in the settings, which are read as a whole before the window is there. */
+    /** Paths are stored in the settings, which are read in full before the window appears. */
     public static final int LONGEST_PATH = 1_000;
 
     public OpenTabs {
@@ -28,12 +28,10 @@ public record OpenTabs(List<Key> paths, Optional<Key> shown) {
         shown = shown.filter(paths::contains);
     }
 
-    /** None is open. */
     public static OpenTabs none() {
         return new OpenTabs(List.of(), Optional.empty());
     }
 
-    /** Without those that are there no longer. */
     public OpenTabs without(Set<Key> gone) {
         return new OpenTabs(
                 paths.stream().filter(path -> !gone.contains(path)).toList(),

@@ -6,23 +6,22 @@ import io.e3fx.launcher.client.Key;
 import java.util.List;
 import javafx.util.Subscription;
 
-/** Brings back what was typed and not saved in a cluster, and says so. */
+/** Restores a cluster's drafts and notifies the user. */
 public final class RestoredDrafts implements Drafts.Listener {
 
     private final Page page;
     private Subscription joined = Subscription.EMPTY;
 
-    /** For the cluster of this page. */
     public RestoredDrafts(Page page) {
         this.page = page;
     }
 
-    /** Brings them back, and keeps what is typed from now on, under this ID of the page.cluster(). */
+    /** Restores the drafts stored under this cluster ID, and persists further edits under it. */
     public void open(String clusterId) {
         joined = page.context().drafts().join(clusterId, page.cluster().editor(), this);
     }
 
-    /** The drafts are for another page from now on, or for the next time. */
+    /** Releases the drafts to another page, or leaves them stored for next time. */
     public void close() {
         joined.unsubscribe();
     }

@@ -12,8 +12,8 @@ import java.util.function.Consumer;
 import javafx.util.Subscription;
 
 /**
- * Opens the tabs of before again when a cluster is reached, apart from those whose key is gone, and remembers from then
- * on what is open. Confined to the FX thread.
+ * Reopens the saved tabs on connecting to a cluster, except those whose key no longer exists, and then saves each
+ * change to the open tabs. Confined to the FX thread.
  */
 public final class RestoredTabs {
 
@@ -25,9 +25,9 @@ public final class RestoredTabs {
     private boolean isOver;
 
     /**
-     * Nothing is open yet.
+     * Creates an instance without opening any tabs.
      *
-     * @param first what is shown when a cluster is opened for the first time
+     * @param first the path shown when a cluster is opened for the first time
      */
     public RestoredTabs(KeyTabsViewModel tabs, KeyAccess access, Background background, Key first) {
         this.first = first;
@@ -36,7 +36,7 @@ public final class RestoredTabs {
         this.background = background;
     }
 
-    /** Opens these, then tells what is open as it changes. */
+    /** Opens the saved tabs, then reports each change to {@code remember}. */
     public void open(OpenTabs before, Consumer<OpenTabs> remember) {
         background.run(() -> gone(before), gone -> {
             if (isOver) {
@@ -47,13 +47,13 @@ public final class RestoredTabs {
         });
     }
 
-    /** What is open from now on is not remembered any more. */
+    /** Stops saving the open tabs. */
     public void close() {
         isOver = true;
         remembering.unsubscribe();
     }
 
-    /** Only what the cluster says is not there; what can't be read now may be there all the same. */
+    /** Returns the paths that the cluster reports as missing. A path that cannot be read may still exist. */
     private Set<Key> gone(OpenTabs before) {
         Set<Key> gone = new HashSet<>();
         for (Key path : before.paths()) {
@@ -72,7 +72,7 @@ public final class RestoredTabs {
         }
     }
 
-    /** Ends the reading of a directory at its first child: it is there, and there may be very many. */
+    /** Aborts a listing at the first child, which proves that the directory exists. The full listing could be huge. */
     private static final class Glance implements Listing {
         @Override
         public void begin() {}

@@ -16,7 +16,7 @@ import javafx.scene.input.KeyCodeCombination;
 import javafx.scene.input.KeyCombination;
 import javafx.scene.input.KeyEvent;
 
-/** What can be done with the tabs of keys. Confined to the FX thread. */
+/** Commands for key tabs. Confined to the FX thread. */
 public final class TabCommands implements KeyTabsView.Host, AutoCloseable {
 
     private static final KeyCombination NEXT = new KeyCodeCombination(KeyCode.TAB, KeyCombination.CONTROL_DOWN);
@@ -31,7 +31,6 @@ public final class TabCommands implements KeyTabsView.Host, AutoCloseable {
     private Runnable focusContent = () -> {};
     private boolean isDraftTold;
 
-    /** For the tabs of this page. */
     public TabCommands(Page page, KeyTabsViewModel tabs) {
         this.cluster = page.cluster();
         this.tabs = tabs;
@@ -40,16 +39,15 @@ public final class TabCommands implements KeyTabsView.Host, AutoCloseable {
         view = new KeyTabsView(tabs, cluster.editor().draftKeysProperty(), this, texts);
     }
 
-    /** The strip of tabs. */
     public KeyTabsView view() {
         return view;
     }
 
     /**
-     * Lets the menu and the keyboard do all this.
+     * Registers the menu commands and keyboard shortcuts.
      *
-     * @param page where keys are pressed
-     * @param focusContent puts the focus on what is shown
+     * @param page the node that receives key presses
+     * @param focusContent focuses the content of the active tab
      */
     public void register(CommandTable table, Node page, Runnable focusContent) {
         this.focusContent = focusContent;
@@ -60,7 +58,7 @@ public final class TabCommands implements KeyTabsView.Host, AutoCloseable {
         view.getChildren().addAll(0, new KeyNavigation(cluster.keys()).register(table, page, texts));
     }
 
-    /** Closes the tab that is shown; false if none is. */
+    /** Closes the active tab; returns false if there is none. */
     public boolean closeShown() {
         return tabs.tabsProperty()
                 .get()

@@ -7,8 +7,8 @@ import java.util.Optional;
 import javafx.util.Subscription;
 
 /**
- * Keeps tree, tabs and editor together: what is chosen in the tree is shown in a tab, what a tab shows is chosen in the
- * tree, and a key that is edited has a tab that stays. Confined to the FX thread.
+ * Synchronizes the tree, the tabs and the editor: the tree's selection and the active tab follow each other, and
+ * editing a key pins its tab. Confined to the FX thread.
  */
 public final class TabsSync {
 
@@ -16,14 +16,13 @@ public final class TabsSync {
     private final KeyTabsViewModel tabs;
     private final EditorViewModel editor;
 
-    /** Links nothing yet. */
     public TabsSync(KeyTreeViewModel keys, KeyTabsViewModel tabs, EditorViewModel editor) {
         this.keys = keys;
         this.tabs = tabs;
         this.editor = editor;
     }
 
-    /** Links them until the subscription ends. */
+    /** Synchronizes the models until the subscription is cancelled. */
     public Subscription follow() {
         Subscriptions subscriptions = new Subscriptions();
         subscriptions.add(keys.selectedProperty().subscribe(path -> path.ifPresent(tabs::show)));

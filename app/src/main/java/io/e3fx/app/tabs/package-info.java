@@ -1,4 +1,4 @@
-/** The keys and directories that are open in one cluster, as tabs, and what is typed in them and not saved. */
+/** Tabs for the open keys and directories of one cluster, and their drafts. */
 @NullMarked
 package io.e3fx.app.tabs;
 

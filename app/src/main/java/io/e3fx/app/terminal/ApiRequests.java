@@ -28,7 +28,7 @@ public record ApiRequests(ApiVersion api) {
         };
     }
 
-    /** Reads what is in a directory. */
+    /** Reads the contents of a directory. */
     public RawRequest readBelow(Key directory) {
         return switch (api) {
             case V2 -> KeyRequests.read(directory);
@@ -44,7 +44,7 @@ public record ApiRequests(ApiVersion api) {
         };
     }
 
-    /** Writes a key if it is still as it was read; its time stays. */
+    /** Writes a key if it has not changed since it was read, keeping its TTL. */
     public Optional<RawRequest> save(KeyNode node, Bytes value) {
         return switch (api) {
             case V2 -> Optional.of(KeyRequests.save(node, value));

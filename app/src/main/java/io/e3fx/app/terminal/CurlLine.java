@@ -12,41 +12,41 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Reads a line for curl as a request to etcd. Nothing in it is run, no file is read. Confined to one thread. */
+/** Parses a curl command into an etcd request. Runs nothing and reads no files. Confined to one thread. */
 public final class CurlLine {
 
-    /** What the line is. Immutable. */
+    /** The result of parsing. Immutable. */
     public sealed interface Result {
 
         /**
-         * A request.
+         * A valid request.
          *
-         * @param host who the line asks: host and port
-         * @param notes what of the line does not count here
+         * @param host the host and port in the command's URL
+         * @param notes the parts of the command that are ignored
          */
         record Parsed(RawRequest request, String host, Set<Note> notes) implements Result {}
 
         /**
-         * None that can be sent.
+         * A command that cannot be sent.
          *
-         * @param what the part of the line
+         * @param what the offending part of the command
          */
         record Wrong(Reason reason, String what) implements Result {}
     }
 
-    /** What of a line does not count: the connection of the tab is used. */
+    /** A part of the command that is ignored, because the request uses the tab's connection. */
     public enum Note {
         /** A user or token. */
         USER,
-        /** Certificates and what is checked of them. */
+        /** Certificate and verification options. */
         TLS,
         /** A header that members do not read. */
         HEADER,
-        /** What curl does with the answer, or how long it waits. */
+        /** Output and timeout options. */
         OUTPUT
     }
 
-    /** Why a line can't be sent. */
+    /** Why a command cannot be sent. */
     public enum Reason {
         EMPTY,
         TOO_LONG,
@@ -59,15 +59,15 @@ public final class CurlLine {
         MORE_URLS,
         NOT_ETCD,
         METHOD,
-        /** A percent sign that encodes nothing. */
+        /** A percent sign that is not followed by two hex digits. */
         PERCENT,
         NOT_TEXT
     }
 
-    /** Longer than any value that members take. */
+    /** Longer than any value that a member accepts. */
     static final int LONGEST = 4 << 20;
 
-    /** A prompt or another program may stand before it, a folder at its name. */
+    /** Matches curl, optionally with a path and preceded by a shell prompt or another program. */
     private static final Pattern CURL =
             Pattern.compile("(?i)(?:[^'\"|;&\\n]*?\\s)?(?:\\S*[/\\\\])?curl(?:\\.exe)?(?=\\s|$)");
 
@@ -116,7 +116,6 @@ public final class CurlLine {
         this.words = words;
     }
 
-    /** Reads the line. */
     public static Result parse(String line) {
         if (line.length() > LONGEST) {
             return new Result.Wrong(Reason.TOO_LONG, "");
@@ -154,7 +153,7 @@ public final class CurlLine {
         return request();
     }
 
-    /** Several letters may stand behind one dash, the last with its value: {@code -sLXPUT}. */
+    /** Parses combined short options, of which the last may have a value: {@code -sLXPUT}. */
     private void shortOptions(String word) throws WrongException {
         for (int i = 1; i < word.length(); i++) {
             char letter = word.charAt(i);
@@ -235,7 +234,9 @@ public final class CurlLine {
         }
     }
 
-    /** {@code content}, {@code =content} and {@code name=content}; with an at sign curl would read a file. */
+    /**
+     * Accepts {@code content}, {@code =content} and {@code name=content}. Rejects the at-sign forms, which read a file.
+     */
     private static String urlencoded(String text) throws WrongException {
         int equals = text.indexOf('=');
         int file = text.indexOf('@');
@@ -299,7 +300,7 @@ public final class CurlLine {
         return new WrongException(new Result.Wrong(reason, what));
     }
 
-    /** Ends the reading. */
+    /** Aborts parsing. */
     private static final class WrongException extends Exception {
         private static final long serialVersionUID = 1L;
 

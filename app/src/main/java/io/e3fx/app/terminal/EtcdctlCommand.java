@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** What etcdctl calls a request. Stateless. */
+/** Translates a v2 request into an etcdctl command. Stateless. */
 public final class EtcdctlCommand {
 
     private static final String KEYS = "/v2/keys";
@@ -25,7 +25,7 @@ public final class EtcdctlCommand {
 
     private EtcdctlCommand() {}
 
-    /** Command, options and arguments; absent when there is no such command. */
+    /** Returns the command, options and arguments; empty if etcdctl has no equivalent. */
     static Optional<List<String>> of(RawRequest request) {
         if (request.path().equals("/v2/members") && request.method().equals("GET")) {
             return Optional.of(List.of("member", "list"));
@@ -51,7 +51,7 @@ public final class EtcdctlCommand {
         };
     }
 
-    /** Of users, roles and the switch. It asks for new passwords by itself. */
+    /** Translates user, role and auth requests. etcdctl prompts for new passwords itself. */
     private static Optional<List<String>> accounts(RawRequest request) {
         String[] parts = request.path().substring(ACCOUNTS.length()).split("/", 2);
         boolean isRead = request.method().equals("GET");
@@ -82,12 +82,12 @@ public final class EtcdctlCommand {
                 return Optional.of(with(words("user", verb, "--roles", String.join(",", roles)), name));
             }
         }
-        // AuthCodec of the client has a list there only for a user that there is.
+        // The client's AuthCodec sends "roles" only for an existing user.
         boolean isThere = change.fields().containsKey("roles");
         return Optional.of(with(words("user", isThere ? "passwd" : "add"), name));
     }
 
-    /** It takes one path at a time. */
+    /** etcdctl accepts only one path per command. */
     private static Optional<List<String>> role(JsonObject change, String name) {
         for (String verb : CHANGES) {
             JsonObject keys = change.object(verb).object("kv");
@@ -182,7 +182,7 @@ public final class EtcdctlCommand {
         return with(words, key);
     }
 
-    /** Options end where an argument would look like one. */
+    /** Appends the arguments, after {@code --} if any of them looks like an option. */
     private static List<String> with(List<String> words, String... arguments) {
         List<String> last = List.of(arguments);
         addIf(words, last.stream().anyMatch(argument -> argument.startsWith("-")), "--");

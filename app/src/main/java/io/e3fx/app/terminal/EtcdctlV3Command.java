@@ -12,24 +12,27 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * What etcdctl calls a request of the v3 API. What compares is a transaction, which it reads line by line; so is what an
- * argument can't hold. Immutable.
+ * The etcdctl command for a v3 request. A request with comparisons, or with bytes that cannot be passed as an argument,
+ * becomes a transaction, which etcdctl reads from standard input. Immutable.
  *
- * @param words command, options and arguments as they stand in a shell
- * @param input the lines that it reads, likewise; of a transaction alone
+ * @param words the command, options and arguments, quoted for a shell
+ * @param input the lines of standard input, also quoted; empty except for a transaction
  */
 public record EtcdctlV3Command(List<String> words, List<String> input) {
 
-    /** The variable with the lease that was granted before. */
+    /** The shell variable that holds the lease granted by an earlier step. */
     static final String LEASE = "\"$LEASE\"";
 
     private static final byte[] ALL = new byte[1];
     private static final int LAST_BYTE = 0xff;
 
-    /** Where that stands in a line that is still to be quoted: no such sign is left in one. */
+    /**
+     * Stands in for the lease variable until a line is quoted. Data cannot contain it, since control characters are
+     * escaped.
+     */
     private static final String LEASE_MARK = "\u0001";
 
-    /** The command; absent when there is none. */
+    /** Translates a request; empty if etcdctl has no equivalent. */
     static Optional<EtcdctlV3Command> of(RawRequest request) {
         try {
             JsonObject question = JsonObject.parse(request.bodyText().orElse("{}"));
@@ -55,7 +58,7 @@ public record EtcdctlV3Command(List<String> words, List<String> input) {
         }
     }
 
-    /** Of users, roles and the switch. It asks for new passwords by itself. */
+    /** Translates user, role and auth requests. etcdctl prompts for new passwords itself. */
     private static Optional<EtcdctlV3Command> accounts(String path, JsonObject question) {
         String name = question.text("name");
         String role = question.text("role");
@@ -96,10 +99,10 @@ public record EtcdctlV3Command(List<String> words, List<String> input) {
                 .map(operation -> new EtcdctlV3Command(operation.words(), List.of()));
     }
 
-    /** One thing that is done to keys. */
+    /** One operation on keys, such as a get, put or delete. */
     private record Operation(String name, List<String> options, List<byte[]> arguments) {
 
-        /** Whether a shell can hand it over. */
+        /** Whether all arguments can be passed on a command line. */
         boolean isText() {
             return arguments.stream().map(Bytes::of).allMatch(text -> text.indexOf('\0', 0) < 0 && text.isText());
         }
@@ -174,7 +177,7 @@ public record EtcdctlV3Command(List<String> words, List<String> input) {
                 .map(operation -> new EtcdctlV3Command(operation.words(), List.of()));
     }
 
-    /** The key, or from where to where; what all begin with has an option. */
+    /** Returns the key arguments of a range, and adds {@code --prefix} or {@code --from-key} where they apply. */
     private static List<byte[]> range(List<String> options, JsonObject range) {
         byte[] key = range.bytes("key");
         byte[] end = range.bytes("range_end");
@@ -193,7 +196,7 @@ public record EtcdctlV3Command(List<String> words, List<String> input) {
         return List.of(key, end);
     }
 
-    /** What comes behind all that begin so. */
+    /** The first key after all keys with this prefix. */
     private static byte[] behind(byte[] prefix) {
         int last = prefix.length - 1;
         while (last >= 0 && (prefix[last] & LAST_BYTE) == LAST_BYTE) {
@@ -241,7 +244,7 @@ public record EtcdctlV3Command(List<String> words, List<String> input) {
                         .toList());
     }
 
-    /** A comparison in etcdctl's words; absent when it has none for it. */
+    /** Formats a comparison in etcdctl's syntax; empty if it cannot be expressed. */
     private static Optional<String> comparison(JsonObject compare) {
         String operator = switch (compare.text("result")) {
             case "GREATER" -> ">";
@@ -267,7 +270,7 @@ public record EtcdctlV3Command(List<String> words, List<String> input) {
                                         : "\"" + compare.number(name) + "\""));
     }
 
-    /** As a text of Go, in one line. */
+    /** Quotes the bytes as a single-line Go string literal. */
     private static String quoted(byte[] bytes) {
         return Bytes.of(bytes).quoted();
     }

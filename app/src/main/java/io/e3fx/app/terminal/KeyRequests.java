@@ -28,7 +28,7 @@ public final class KeyRequests {
         return read(directory).query("sorted", TRUE);
     }
 
-    /** Reads a directory with all below it. */
+    /** Reads a directory recursively. */
     public static RawRequest subtree(Key directory) {
         return list(directory).query("recursive", TRUE);
     }
@@ -39,8 +39,8 @@ public final class KeyRequests {
     }
 
     /**
-     * Writes a key if it is still as it was read. One that was going to expire gets the time that it had left when it was
-     * read: without it the swap would make the key permanent.
+     * Writes a key if it has not changed since it was read. An expiring key is given the TTL that remained at that
+     * read, because the swap would otherwise make it permanent.
      */
     public static RawRequest save(KeyNode node, Bytes value) {
         Ttl ttl = node.sameTtl();

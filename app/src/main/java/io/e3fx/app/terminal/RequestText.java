@@ -19,17 +19,16 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Requests as lines for a POSIX shell, to one cluster. A user is named and the password left to the program, which asks
- * for it; no line holds a secret. Immutable.
+ * Formats requests to one cluster as POSIX shell commands. A command names the user and prompts for the password, so it
+ * never contains a secret. Immutable.
  *
- * @param endpoint who is asked
- * @param user who asks; absent: nobody
- * @param tls the files that TLS needs; absent: what the program trusts by itself
- * @param ssh the host that the lines must run on, which a comment before them says; absent: this one
+ * @param user empty for anonymous requests
+ * @param tls the TLS files; empty to use the program's defaults
+ * @param ssh the host that the commands must run on, named in a leading comment; empty for this machine
  */
 public record RequestText(Endpoint endpoint, Optional<String> user, Optional<TlsFiles> tls, Optional<SshHost> ssh) {
 
-    /** For whom a request can be written. */
+    /** The programs that a request can be formatted for. */
     public enum Program {
         CURL,
         ETCDCTL,
@@ -40,17 +39,17 @@ public record RequestText(Endpoint endpoint, Optional<String> user, Optional<Tls
     private static final String FORM_TYPE = "Content-Type:application/x-www-form-urlencoded";
     private static final char NUL = '\0';
 
-    /** To a cluster that is reached directly. */
+    /** Creates a formatter for a cluster without an SSH tunnel. */
     public RequestText(Endpoint endpoint, Optional<String> user, Optional<TlsFiles> tls) {
         this(endpoint, user, tls, Optional.empty());
     }
 
-    /** To a cluster that asks for nobody's name. */
+    /** Creates a formatter without credentials or TLS files. */
     public RequestText(Endpoint endpoint) {
         this(endpoint, Optional.empty(), Optional.empty());
     }
 
-    /** To one of the members of a cluster. */
+    /** Creates a formatter for one member, with the connection's settings. */
     public static RequestText to(ClusterAccess access, Endpoint endpoint) {
         return new RequestText(
                 endpoint,
@@ -59,7 +58,7 @@ public record RequestText(Endpoint endpoint, Optional<String> user, Optional<Tls
                 access.sshHost());
     }
 
-    /** As a line for this program; absent when it has no command for the request. */
+    /** Formats the request for the program; empty if the program has no equivalent command. */
     public Optional<String> line(Program program, RawRequest request) {
         return switch (program) {
             case CURL -> Optional.of(curl(request));
@@ -68,7 +67,6 @@ public record RequestText(Endpoint endpoint, Optional<String> user, Optional<Tls
         };
     }
 
-    /** For curl. */
     public String curl(RawRequest request) {
         return where() + curlLine(request);
     }
@@ -107,7 +105,6 @@ public record RequestText(Endpoint endpoint, Optional<String> user, Optional<Tls
         return line(words);
     }
 
-    /** For HTTPie. */
     public String httpie(RawRequest request) {
         return where() + httpieLine(request);
     }
@@ -150,7 +147,7 @@ public record RequestText(Endpoint endpoint, Optional<String> user, Optional<Tls
                 : line(words);
     }
 
-    /** For etcdctl, as of the API of the request; absent when that has no command for it. */
+    /** Formats the request for etcdctl in the request's API version; empty if there is no equivalent command. */
     public Optional<String> etcdctl(RawRequest request) {
         return etcdctlLine(request).map(line -> where() + line);
     }
@@ -211,7 +208,9 @@ public record RequestText(Endpoint endpoint, Optional<String> user, Optional<Tls
         return Stream.concat(words.stream(), more.stream()).toList();
     }
 
-    /** Simple values as people type them; no argument of a program can hold a zero byte, so that is encoded here. */
+    /**
+     * Passes simple values unencoded. A value with a NUL byte is encoded here, because an argument cannot contain one.
+     */
     private static void addData(List<String> words, Map.Entry<String, String> field) {
         String value = field.getValue();
         String name = field.getKey() + "=";
@@ -224,14 +223,14 @@ public record RequestText(Endpoint endpoint, Optional<String> user, Optional<Tls
         }
     }
 
-    /** HTTPie reads more into an item than a name and a value: files, other kinds, and backslashes. */
+    /** Whether the fields avoid HTTPie's special item syntax: files, other item types and backslash escapes. */
     private static boolean isPlainForHttpie(RawRequest.Body.Form form) {
         return form.parameters().entrySet().stream()
                 .allMatch(field ->
                         field.getKey().matches("[A-Za-z]+") && !field.getValue().matches("(?s)[=@].*|.*[\\\\\0].*"));
     }
 
-    /** The value first, as people type it. */
+    /** Puts the {@code value} field first, as is customary. */
     private static List<Map.Entry<String, String>> fields(RawRequest.Body.Form form) {
         return Stream.concat(
                         form.parameters().entrySet().stream()

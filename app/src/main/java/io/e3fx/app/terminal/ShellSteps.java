@@ -8,23 +8,22 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What a shell has to do before a request of the v3 API: ask for the password, log in, and grant the lease that stands in the
- * request as a negative number of seconds ({@link io.e3fx.launcher.client.v3.KeyCalls}). Immutable.
+ * The shell steps that precede a v3 request: prompt for the password, log in, and grant a new lease, which the request
+ * encodes as a negative TTL in seconds ({@link io.e3fx.launcher.client.v3.KeyCalls}). Immutable.
  *
- * @param request to the API
- * @param user who asks; absent: nobody
+ * @param user empty for anonymous requests
  */
 public record ShellSteps(RawRequest request, Optional<String> user) {
 
     private static final Pattern NEW_LEASE = Pattern.compile("\"lease\":\"-([0-9]+)\"");
 
     /**
-     * A line for the JSON gateway. All is taken out of its answers by {@code sed}, which every shell has.
+     * Builds a command for the JSON gateway. Responses are parsed with {@code sed}, which is available everywhere.
      *
-     * @param line the request, as nobody
-     * @param post sends what it reads to the address behind it, and writes the answer
-     * @param url of the gateway
-     * @param header names the token: what is to stand before it
+     * @param line the command without authentication
+     * @param post a command that posts its input to the URL appended to it and prints the response
+     * @param url the gateway's base URL
+     * @param header the text that precedes the token
      */
     String gateway(String line, String post, String url, String header) {
         String asUser = user.isPresent() ? " " + header + "$TOKEN\"" : "";
@@ -46,9 +45,9 @@ public record ShellSteps(RawRequest request, Optional<String> user) {
     }
 
     /**
-     * A line for etcdctl, which asks for the password by itself where it reads nothing else.
+     * Builds an etcdctl command. etcdctl can prompt for the password itself only if it reads no other input.
      *
-     * @param program with all that stands before a command
+     * @param program the etcdctl invocation up to the subcommand
      */
     String etcdctl(String program, EtcdctlV3Command command) {
         String line = program + " " + String.join(" ", command.words());
@@ -71,7 +70,7 @@ public record ShellSteps(RawRequest request, Optional<String> user) {
                 .formatted(Quoting.sh("Password of " + user.replace("%", "%%") + ": "));
     }
 
-    /** Makes of a password what the gateway wants to log in. */
+    /** Returns a sed script that turns a password into the gateway's login request. */
     private static String credentials(String user) {
         String json = JsonObject.EMPTY.with("name", user).toString();
         String start = json.substring(0, json.length() - 1);

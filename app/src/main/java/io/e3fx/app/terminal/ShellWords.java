@@ -4,8 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Takes a command line apart as a POSIX shell does, without running or expanding anything; but an ampersand inside a word is a part
- * of it, for people forget the quotes around a URL. Stateless.
+ * Splits a command line as a POSIX shell does, without running or expanding anything. Unlike in a shell, an ampersand
+ * inside a word is literal, because users often forget to quote URLs. Stateless.
  */
 public final class ShellWords {
 
@@ -17,7 +17,7 @@ public final class ShellWords {
      */
     record Command(List<String> words, boolean isRedirected) {}
 
-    /** Something in the line asks a shell for more than words. */
+    /** Thrown when the line uses shell syntax beyond plain words and quoting. */
     static final class NotWordsException extends Exception {
         private static final long serialVersionUID = 1L;
 
@@ -43,9 +43,9 @@ public final class ShellWords {
     }
 
     /**
-     * The first command of the line; what a pipe leads to is passed over.
+     * Returns the first command of the line, ignoring everything after a pipe.
      *
-     * @throws NotWordsException with the character that means more to a shell than itself, or the quote that has no end
+     * @throws NotWordsException with the unsupported metacharacter or the unterminated quote as its message
      */
     static Command split(String line) throws NotWordsException {
         return new ShellWords(line).split();
@@ -78,7 +78,7 @@ public final class ShellWords {
         return isPipe;
     }
 
-    /** The next word is a file's name, and a number right before it says which output: {@code 2>&1}. */
+    /** Skips a redirection, including its target and a preceding file descriptor: {@code 2>&1}. */
     private void redirect() {
         if (word.chars().allMatch(Character::isDigit)) {
             word.setLength(0);
@@ -130,7 +130,7 @@ public final class ShellWords {
         throw new NotWordsException("\"");
     }
 
-    /** A backslash before the end of a line joins it with the next, where the shell's prompt may stand. */
+    /** Handles an escape or a line continuation, skipping a pasted shell prompt on the next line. */
     private void backslash() {
         if (at >= line.length()) {
             return;

@@ -1,4 +1,4 @@
-/** Requests as lines for a terminal, and read from them: curl, etcdctl, HTTPie. */
+/** Formats requests as curl, etcdctl and HTTPie commands, and parses curl commands. */
 @NullMarked
 package io.e3fx.app.terminal;
 

@@ -1,14 +1,14 @@
 package io.e3fx.app.text;
 
-/** How many columns characters take in a font whose letters are all equally wide. Stateless. */
+/** Computes character widths, in columns, for a monospaced font. Stateless. */
 final class Columns {
 
-    /** The distance of the places that a tab goes to. */
+    /** The distance between tab stops. */
     static final int TAB = 4;
 
     private static final int FIRST_WIDE = 0x1100;
 
-    /** Blocks whose characters are two columns wide: first and last, in pairs. */
+    /** The ranges of double-width characters, as pairs of first and last code point. */
     private static final int[] WIDE = {
         0x1100, 0x115F, 0x2E80, 0x303E, 0x3041, 0x33FF, 0x3400, 0x4DBF, 0x4E00, 0x9FFF, 0xA000,
         0xA4CF, 0xAC00, 0xD7A3, 0xF900, 0xFAFF, 0xFE30, 0xFE4F, 0xFF00, 0xFF60, 0xFFE0, 0xFFE6,
@@ -18,9 +18,9 @@ final class Columns {
     private Columns() {}
 
     /**
-     * The columns that this takes.
+     * Returns the width of a code point.
      *
-     * @param at the column that it begins in, which matters to a tab
+     * @param at its starting column, which determines the width of a tab
      */
     static int of(int codePoint, int at) {
         if (codePoint >= ' ' && codePoint < 0x300) {
@@ -35,7 +35,7 @@ final class Columns {
         };
     }
 
-    /** The columns from the beginning of a row to a place in it. */
+    /** Returns the width from the start of a row to an offset in it. */
     static int between(String text, int rowStart, int to) {
         int column = 0;
         for (int at = rowStart; at < to; ) {
@@ -46,7 +46,7 @@ final class Columns {
         return column;
     }
 
-    /** The place in a row that stands in the column, or the row's end if it is shorter. */
+    /** Returns the offset of the character in the given column, or the row's end if the row is shorter. */
     static int place(String text, int rowStart, int rowEnd, int column) {
         int now = 0;
         int at = rowStart;

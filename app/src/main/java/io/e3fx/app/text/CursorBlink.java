@@ -5,7 +5,7 @@ import io.e3fx.launcher.client.Scheduler;
 import java.time.Duration;
 import javafx.scene.Node;
 
-/** Lets the cursor blink where it can be typed. Confined to the FX thread. */
+/** Blinks the cursor in editable text. Confined to the FX thread. */
 final class CursorBlink {
 
     private static final Duration HALF = Duration.ofMillis(530);
@@ -19,7 +19,7 @@ final class CursorBlink {
         blinking = new Ticking(Scheduler.SYSTEM, HALF, () -> caret.setVisible(!caret.isVisible()));
     }
 
-    /** Shows the cursor from now on, steady or blinking, or hides it. */
+    /** Shows the cursor, steady or blinking, or hides it. */
     void show(boolean isShown, boolean isBlinking) {
         blinking.stop();
         caret.setVisible(isShown);

@@ -2,15 +2,15 @@ package io.e3fx.app.text;
 
 import java.text.BreakIterator;
 
-/** Where the cursor goes from a place: by what a person takes for one character, and by words. Stateless. */
+/** Moves the cursor by grapheme cluster or by word. Stateless. */
 final class CursorMovement {
 
-    /** What a person takes for one character is no longer than this; so much is looked at around the cursor. */
+    /** The number of chars examined next to the cursor; grapheme clusters are assumed to be no longer. */
     private static final int AROUND = 64;
 
     private CursorMovement() {}
 
-    /** The place behind the next character; the end of a line is one. */
+    /** Returns the offset after the next character. A line terminator counts as one character. */
     static int next(String text, int place) {
         if (place >= text.length()) {
             return text.length();
@@ -25,7 +25,7 @@ final class CursorMovement {
         return next == BreakIterator.DONE ? end : place + next;
     }
 
-    /** The place before the character that ends here. */
+    /** Returns the offset of the previous character. */
     static int previous(String text, int place) {
         if (place <= 0) {
             return 0;
@@ -40,7 +40,7 @@ final class CursorMovement {
         return previous == BreakIterator.DONE ? start : start + previous;
     }
 
-    /** The end of the word that is here or comes next. */
+    /** Returns the end of the current or next word. */
     static int nextWord(String text, int place) {
         int at = place;
         if (at < text.length() && kind(text.charAt(at)) == Kind.LINE_END) {
@@ -56,7 +56,7 @@ final class CursorMovement {
         return at;
     }
 
-    /** The beginning of the word that is here or comes before. */
+    /** Returns the start of the current or previous word. */
     static int previousWord(String text, int place) {
         int at = place;
         if (at > 0 && kind(text.charAt(at - 1)) == Kind.LINE_END) {
@@ -72,7 +72,7 @@ final class CursorMovement {
         return at;
     }
 
-    /** The beginning of the run of alike characters that the place is in. */
+    /** Returns the start of the run of same-class characters at the offset. */
     static int wordStart(String text, int place) {
         int at = place;
         while (at > 0 && at < text.length() && kind(text.charAt(at - 1)) == kind(text.charAt(at))) {
@@ -81,7 +81,7 @@ final class CursorMovement {
         return at;
     }
 
-    /** The end of the run of alike characters that the place is in. */
+    /** Returns the end of the run of same-class characters at the offset. */
     static int wordEnd(String text, int place) {
         int at = place;
         while (at < text.length() && kind(text.charAt(at)) == kind(text.charAt(place))) {

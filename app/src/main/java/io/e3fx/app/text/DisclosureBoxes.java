@@ -40,7 +40,6 @@ public final class DisclosureBoxes extends HBox {
         Nodes.show(secrets, objects.stream().anyMatch(KubernetesObject::isSecret));
     }
 
-    /** What is checked. */
     public Disclosure selected() {
         return new Disclosure(managedFields.isSelected(), secrets.isSelected());
     }

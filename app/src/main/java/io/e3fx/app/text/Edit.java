@@ -1,15 +1,13 @@
 package io.e3fx.app.text;
 
 /**
- * One change of a text. Immutable.
+ * The replacement of one range of a text. Immutable.
  *
- * @param at where it was
- * @param removed what stood there
- * @param inserted what stands there now
+ * @param at the offset of the range
  */
 public record Edit(int at, String removed, String inserted) {
 
-    /** The change that makes one text of another: what both begin and end with stays. */
+    /** Returns the edit that turns one text into the other, excluding their common prefix and suffix. */
     public static Edit between(String before, String after) {
         int most = Math.min(before.length(), after.length());
         int head = 0;
@@ -25,12 +23,10 @@ public record Edit(int at, String removed, String inserted) {
                 head, before.substring(head, before.length() - tail), after.substring(head, after.length() - tail));
     }
 
-    /** What undoes it. */
     Edit inverse() {
         return new Edit(at, inserted, removed);
     }
 
-    /** The text after it. */
     String applyTo(String text) {
         int end = at + removed.length();
         return new StringBuilder(text.length() + inserted.length() - removed.length())
@@ -40,7 +36,7 @@ public record Edit(int at, String removed, String inserted) {
                 .toString();
     }
 
-    /** Characters that keeping it takes. */
+    /** The number of characters that this edit holds in memory. */
     long size() {
         return (long) removed.length() + inserted.length();
     }

@@ -1,10 +1,9 @@
 package io.e3fx.app.text;
 
 /**
- * The measures of the font in pixels. Immutable.
+ * The font's dimensions in pixels. Immutable.
  *
- * @param charWidth how wide a letter is
- * @param textHeight how high a line of text is
- * @param rowHeight the distance of two rows
+ * @param textHeight the height of a line of text
+ * @param rowHeight the distance from one row to the next
  */
 record FontMetrics(double charWidth, double textHeight, double rowHeight) {}

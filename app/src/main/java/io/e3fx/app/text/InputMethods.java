@@ -5,13 +5,16 @@ import javafx.scene.input.InputMethodEvent;
 import javafx.scene.input.InputMethodRequests;
 import javafx.scene.input.InputMethodTextRun;
 
-/** Input methods: texts that are composed of several keys, as Chinese or Japanese are. Confined to the FX thread. */
+/**
+ * Supports input methods, which compose text such as Chinese or Japanese from several keystrokes. Confined to the FX
+ * thread.
+ */
 final class InputMethods implements InputMethodRequests {
 
     private final TextView view;
     private final TextBuffer buffer;
 
-    /** How much before the cursor is composed and not settled yet. */
+    /** The length of the uncommitted text before the cursor. */
     private int composedLength;
 
     InputMethods(TextView view, TextBuffer buffer) {

@@ -2,7 +2,7 @@ package io.e3fx.app.text;
 
 import javafx.animation.AnimationTimer;
 
-/** Does something once before the next frame. Confined to the FX thread. */
+/** Runs an action once, before the next frame. Confined to the FX thread. */
 final class NextFrame extends AnimationTimer {
 
     private final Runnable action;

@@ -5,32 +5,32 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a row shows. Immutable: an equal one needs no work.
+ * The displayed content of a row. Immutable, so a row with equal content needs no update.
  *
- * @param number what stands before it: its line's number, or nothing where a line goes on
- * @param place where the part of the text begins that is shown
- * @param column the column that this part begins in
- * @param runs the text of this part, cut where its look changes
+ * @param number the line number; empty for the continuation of a wrapped line
+ * @param place the text offset at which the displayed part starts
+ * @param column the column in which the displayed part starts
+ * @param runs the displayed text, split where its style changes
  */
 record RowLook(String number, int place, int column, List<Run> runs) {
 
-    /** Of a row that is longer only what is on the screen is laid out. */
+    /** For longer rows, only the visible part is laid out. */
     private static final int LONG = 300;
 
-    /** Alike text. */
+    /** Text with a uniform style. */
     record Run(String text, Optional<String> styleClass) {}
 
-    /** The part of the text that ends with the last run. */
+    /** The text offset after the last run. */
     int end() {
         return place + runs.stream().mapToInt(run -> run.text().length()).sum();
     }
 
     /**
-     * The look of a row.
+     * Builds the content of a row.
      *
-     * @param styleClasses those of the kinds of spans
-     * @param firstColumn the first column that is on the screen
-     * @param columnCount how many are
+     * @param styleClasses the style class for each kind of span
+     * @param firstColumn the first visible column
+     * @param columnCount the number of visible columns
      */
     static RowLook of(Rows rows, int row, Spans spans, List<String> styleClasses, int firstColumn, int columnCount) {
         String text = rows.text();
@@ -70,7 +70,7 @@ record RowLook(String number, int place, int column, List<Run> runs) {
         return new RowLook(number, place, column, List.of(new Run(text(), Optional.empty())));
     }
 
-    /** Whether the other one shows the same, perhaps in other colours. */
+    /** Whether the two rows are equal, ignoring colours. */
     boolean saysTheSame(RowLook other) {
         return number.equals(other.number)
                 && place == other.place
@@ -84,7 +84,7 @@ record RowLook(String number, int place, int column, List<Run> runs) {
         return text.toString();
     }
 
-    /** Signs that stand for characters look different from these signs themselves. */
+    /** Styles the symbols that replace control characters, to distinguish them from the same symbols in the text. */
     private static void addSigned(List<Run> runs, String text, int from, int to, Optional<String> styleClass) {
         int start = from;
         for (int at = from; at < to; at++) {

@@ -13,10 +13,13 @@ import javafx.scene.shape.PathElement;
 import javafx.scene.text.Text;
 import javafx.scene.text.TextFlow;
 
-/** One row on the screen: its line's number, its text with what is chosen and found in it. Confined to the FX thread. */
+/**
+ * One visible row: the line number and the text, with the selection and search matches highlighted. Confined to the FX
+ * thread.
+ */
 final class RowView extends Pane {
 
-    /** Wider than any row, which is broken by its text's rows alone. */
+    /** Wider than any row, so that the {@code TextFlow} never wraps on its own. */
     private static final double NEVER_WRAPS = 1_000_000;
 
     private final Text number = new Text();
@@ -42,23 +45,26 @@ final class RowView extends Pane {
         getChildren().addAll(found, chosen, current, number, flow);
     }
 
-    /** How many parts are to be laid out anew to show this. */
+    /** Returns the number of runs that must be laid out to show this content. */
     int work(RowLook next) {
         return look.filter(next::equals).isPresent() ? 0 : next.runs().size();
     }
 
-    /** What can be shown of this without work: the row as it is if it says the same, else the row without colours. */
+    /**
+     * Returns a cheap substitute: the current content if its text is the same, otherwise the new content without
+     * colours.
+     */
     RowLook without(RowLook next) {
         return look.filter(next::saysTheSame).orElseGet(next::plain);
     }
 
-    /** Shows this; the text begins at {@code textX}, numbers end at {@code numberX}. */
+    /** Shows the content. The text starts at {@code textX}, and the line number ends at {@code numberX}. */
     void show(RowLook next, FontMetrics metrics, double numberX, double textX) {
         if (look.filter(next::equals).isEmpty()) {
             look = Optional.of(next);
             number.setText(next.number());
             setRuns(next.runs());
-            // Fonts come with the style sheets; what is measured below must know them.
+            // The measurements below need the fonts, which come from the stylesheets.
             flow.applyCss();
         }
         number.relocate(
@@ -72,7 +78,7 @@ final class RowView extends Pane {
         }
     }
 
-    /** Shows no choice and nothing found. */
+    /** Clears the selection and search highlights. */
     void clearMarks() {
         for (Path path : List.of(found, current, chosen)) {
             if (!path.getElements().isEmpty()) {
@@ -81,7 +87,7 @@ final class RowView extends Pane {
         }
     }
 
-    /** Marks what is chosen; beyond the end of the row when its line's end is chosen too. */
+    /** Highlights the selection, extending past the end of the row if the line terminator is selected too. */
     void choose(int from, int to, boolean withEnd, FontMetrics metrics) {
         mark(chosen, from, to, metrics);
         if (withEnd) {
@@ -90,12 +96,12 @@ final class RowView extends Pane {
         }
     }
 
-    /** Marks something that was found. */
+    /** Highlights a search match. */
     void find(int from, int to, boolean isCurrent, FontMetrics metrics) {
         mark(isCurrent ? current : found, from, to, metrics);
     }
 
-    /** Where the place of the text is, from the left edge. */
+    /** Returns the x coordinate of a text offset. */
     double x(int place, FontMetrics metrics) {
         int at = Math.clamp(place - place().orElse(place), 0, length());
         if (length() == 0) {
@@ -109,7 +115,7 @@ final class RowView extends Pane {
         return flow.getLayoutX() + at * metrics.charWidth();
     }
 
-    /** The place of the text that is nearest to this distance from the left edge. */
+    /** Returns the text offset nearest to an x coordinate. */
     int place(double x) {
         if (length() == 0) {
             return place().orElse(0);
@@ -160,7 +166,7 @@ final class RowView extends Pane {
         if (texts.size() > kept) {
             texts.subList(kept, texts.size()).clear();
         }
-        // All at once: each change of the children costs as much as there are.
+        // Add them in one call, because each change to the children takes linear time.
         texts.addAll(runs.stream().skip(kept).map(run -> dress(new Text(), run)).toList());
     }
 

@@ -3,13 +3,12 @@ package io.e3fx.app.text;
 import java.util.Arrays;
 
 /**
- * Where the rows of a text begin that is shown in so many columns. A line that is longer goes on in further rows: nothing
- * is put into the text for that. A line ends with a feed, or with a return and a feed; a return alone is a character
- * like any other. Immutable.
+ * The row offsets of a text wrapped to a given number of columns. Wrapping does not modify the text. A line ends with
+ * LF or CRLF; a lone CR is an ordinary character. Immutable.
  */
 final class Rows {
 
-    /** Without wrapping a row is no longer than this: what can be laid out and looked at in one piece. */
+    /** The maximum row width even with wrapping disabled, so that a row can be laid out and scanned in one piece. */
     static final int LONGEST = 2_000;
 
     private final String text;
@@ -28,12 +27,11 @@ final class Rows {
         this.widest = widest;
     }
 
-    /** Those of this text. */
     static Rows of(String text, int columns) {
         return new Scan(text, Math.clamp(columns, 2, LONGEST)).rows();
     }
 
-    /** Whether these are those of the text in so many columns. */
+    /** Whether these rows were computed for the given text and width. */
     boolean areOf(String otherText, int otherColumns) {
         return text.equals(otherText) && columns == Math.clamp(otherColumns, 2, LONGEST);
     }
@@ -42,7 +40,7 @@ final class Rows {
         return text;
     }
 
-    /** How many there are: one at least. */
+    /** The number of rows; at least one. */
     int count() {
         return count;
     }
@@ -51,17 +49,17 @@ final class Rows {
         return lines[count - 1] + 1;
     }
 
-    /** The columns of the widest one. */
+    /** The width of the widest row, in columns. */
     int widest() {
         return widest;
     }
 
-    /** Where the row begins. */
+    /** The offset of the row's first character. */
     int start(int row) {
         return starts[row];
     }
 
-    /** The place behind its last character, before what ends its line. */
+    /** The offset after the row's last character, excluding the line terminator. */
     int end(int row) {
         if (row + 1 == count) {
             return text.length();
@@ -74,28 +72,28 @@ final class Rows {
         return next - (isPair ? 2 : 1);
     }
 
-    /** The line that the row belongs to, from 0. */
+    /** The 0-based line that the row belongs to. */
     int line(int row) {
         return lines[row];
     }
 
-    /** Whether a line begins with the row, and not before. */
+    /** Whether this is the first row of its line. */
     boolean beginsLine(int row) {
         return row == 0 || lines[row - 1] != lines[row];
     }
 
-    /** Whether the row's line goes on in the next one. */
+    /** Whether the row's line continues in the next row. */
     boolean goesOn(int row) {
         return row + 1 < count && lines[row + 1] == lines[row];
     }
 
-    /** The row that holds this place; where a line goes on, the place belongs to the row that it begins. */
+    /** Returns the row that contains the offset. An offset at a wrap point belongs to the later row. */
     int rowAt(int place) {
         int found = Arrays.binarySearch(starts, 0, count, place);
         return found >= 0 ? found : -found - 2;
     }
 
-    /** The first row of the line; the last line's for one that is not there. */
+    /** Returns the first row of the line, or of the last line if the text is shorter. */
     int rowOfLine(int line) {
         int low = 0;
         int high = count - 1;
@@ -113,7 +111,7 @@ final class Rows {
         return low;
     }
 
-    /** One walk over the text. */
+    /** A single pass over the text. */
     private static final class Scan {
         private final String text;
         private final int columns;
@@ -144,7 +142,7 @@ final class Rows {
             return new Rows(text, columns, starts, lines, count, widest);
         }
 
-        /** Breaks a line where it reaches the last column, behind a blank if one is near. */
+        /** Wraps a line at the last column, or after nearby whitespace. */
         private void pieces(int from, int to, int line) {
             int column = 0;
             int blank = -1;
@@ -172,7 +170,7 @@ final class Rows {
             widest = Math.max(widest, column);
         }
 
-        /** The return before a feed takes no room. */
+        /** Whether this is the CR of a CRLF, which has no width. */
         private boolean isEndOfPair(int at, int to) {
             return at + 1 == to && to < text.length() && text.charAt(at) == '\r';
         }

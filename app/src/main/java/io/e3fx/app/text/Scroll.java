@@ -1,12 +1,11 @@
 package io.e3fx.app.text;
 
 /**
- * Which part of a long text is on the screen. Immutable.
+ * The vertical scroll position of a text. Immutable.
  *
- * @param top how far the upper edge is from the beginning, in pixels
- * @param height how much is seen
- * @param rowHeight the distance of two rows
- * @param rowCount how many rows there are
+ * @param top the scroll offset in pixels
+ * @param height the height of the viewport
+ * @param rowHeight the distance from one row to the next
  */
 record Scroll(double top, double height, double rowHeight, int rowCount) {
 
@@ -15,7 +14,7 @@ record Scroll(double top, double height, double rowHeight, int rowCount) {
         top = Math.clamp(top, 0, most);
     }
 
-    /** How far one can scroll. */
+    /** The maximum scroll offset. */
     double most() {
         return Math.max(0, rowCount * rowHeight - height);
     }
@@ -24,12 +23,12 @@ record Scroll(double top, double height, double rowHeight, int rowCount) {
         return Math.min(rowCount - 1, (int) (top / rowHeight));
     }
 
-    /** The last row of which something is seen. */
+    /** The last row that is at least partly visible. */
     int lastRow() {
         return Math.clamp((int) Math.ceil((top + height) / rowHeight) - 1, 0, rowCount - 1);
     }
 
-    /** So many rows fit wholly. */
+    /** The number of rows that fit completely. */
     int page() {
         return Math.max(1, (int) (height / rowHeight));
     }
@@ -46,7 +45,7 @@ record Scroll(double top, double height, double rowHeight, int rowCount) {
         return new Scroll(newTop, height, rowHeight, rowCount);
     }
 
-    /** Scrolled as little as shows the row wholly; a row that is far away comes to the middle. */
+    /** Scrolls just enough to show the whole row. A distant row is centred instead. */
     Scroll showing(int row) {
         double upper = row * rowHeight;
         double lower = upper + rowHeight;

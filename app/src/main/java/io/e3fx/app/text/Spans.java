@@ -2,7 +2,10 @@ package io.e3fx.app.text;
 
 import java.util.Arrays;
 
-/** Parts of a text in their order, none over another, each of a kind. As compact as hundreds of thousands need it. Immutable. */
+/**
+ * Sorted, non-overlapping ranges of a text, each with a kind. Stored in arrays, because there can be hundreds of
+ * thousands. Immutable.
+ */
 public final class Spans {
 
     private static final Spans NONE = new Spans(new int[0], new int[0], new byte[0], 0);
@@ -19,32 +22,29 @@ public final class Spans {
         this.count = count;
     }
 
-    /** No parts. */
     public static Spans none() {
         return NONE;
     }
 
-    /** How many there are. */
     public int count() {
         return count;
     }
 
-    /** Where this one begins. */
+    /** The span's start offset, inclusive. */
     public int from(int number) {
         return from[number];
     }
 
-    /** The place behind its end. */
+    /** The span's end offset, exclusive. */
     public int to(int number) {
         return to[number];
     }
 
-    /** What it is. */
     public int kind(int number) {
         return kinds[number];
     }
 
-    /** The first one that ends behind the place; {@link #count()} if none does. */
+    /** Returns the first span that ends after the offset, or {@link #count()} if there is none. */
     public int firstBehind(int place) {
         int low = 0;
         int high = count;
@@ -59,7 +59,7 @@ public final class Spans {
         return low;
     }
 
-    /** The same parts after a change of the text; those that it touches are gone. */
+    /** Shifts the spans for an edit, dropping those that it overlaps. */
     public Spans after(Edit edit) {
         int end = edit.at() + edit.removed().length();
         int shift = edit.inserted().length() - edit.removed().length();
@@ -74,21 +74,21 @@ public final class Spans {
         return moved.build();
     }
 
-    /** Gathers parts in their order. */
+    /** Collects spans in ascending order. */
     public static final class Builder {
         private int[] from;
         private int[] to;
         private byte[] kinds;
         private int count;
 
-        /** Room for so many at first. */
+        /** Creates a builder with the given initial capacity. */
         public Builder(int expected) {
             from = new int[Math.max(16, expected)];
             to = new int[from.length];
             kinds = new byte[from.length];
         }
 
-        /** Adds a part behind the last one; an empty one is left out. */
+        /** Appends a span after the last one. Empty spans are ignored. */
         public Builder add(int partFrom, int partTo, int kind) {
             if (partTo <= partFrom) {
                 return this;
@@ -108,12 +108,10 @@ public final class Spans {
             return this;
         }
 
-        /** How many were added. */
         public int count() {
             return count;
         }
 
-        /** What was added. */
         public Spans build() {
             return count == 0 ? NONE : new Spans(from, to, kinds, count);
         }

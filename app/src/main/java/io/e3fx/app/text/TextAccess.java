@@ -6,7 +6,7 @@ import javafx.scene.AccessibleAttribute;
 import javafx.scene.AccessibleRole;
 import org.jspecify.annotations.Nullable;
 
-/** The view of a text for those who listen to it. */
+/** Exposes a text view to screen readers. */
 final class TextAccess {
 
     private static final Set<AccessibleAttribute> ANSWERED = Set.of(
@@ -53,7 +53,7 @@ final class TextAccess {
         };
     }
 
-    /** Does it; false if that is nothing that a text can do. */
+    /** Performs the action; returns false if it is not supported. */
     boolean run(AccessibleAction action, Object... parameters) {
         if (action == AccessibleAction.SET_TEXT_SELECTION
                 && parameters.length > 1

@@ -9,37 +9,36 @@ import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.util.Subscription;
 
 /**
- * A text that is shown and changed, with what is chosen in it and what can be undone. Every character stays what it is:
- * nothing is changed but what a change names. Confined to the FX thread.
+ * An editable text with its selection and undo history. Nothing is normalized: an edit changes only its own range.
+ * Confined to the FX thread.
  */
 public final class TextBuffer {
 
     /**
-     * A text and where the cursor is. Immutable.
+     * The text and its selection. Immutable.
      *
-     * @param anchor where choosing began
-     * @param caret where the cursor is, and choosing ends
+     * @param anchor the offset at which the selection was started
+     * @param caret the cursor's offset, which is the other end of the selection
      */
     public record State(String text, int anchor, int caret) {
 
-        /** Refuses places that are not in the text. */
+        /** Rejects offsets outside the text. */
         public State {
             if (Math.min(anchor, caret) < 0 || Math.max(anchor, caret) > text.length()) {
                 throw new IllegalArgumentException("%d, %d of %d".formatted(anchor, caret, text.length()));
             }
         }
 
-        /** Where what is chosen begins. */
+        /** The start of the selection, inclusive. */
         public int from() {
             return Math.min(anchor, caret);
         }
 
-        /** The place behind what is chosen. */
+        /** The end of the selection, exclusive. */
         public int to() {
             return Math.max(anchor, caret);
         }
 
-        /** What is chosen. */
         public String chosen() {
             return text.substring(from(), to());
         }
@@ -54,36 +53,35 @@ public final class TextBuffer {
         return state.getReadOnlyProperty();
     }
 
-    /** The text as it is now. */
     public String text() {
         return state.get().text();
     }
 
-    /** Tells of each change before the state shows it; not of another text that is shown. */
+    /** Calls the listener for each edit, before the state is updated. Loading another text is not an edit. */
     public Subscription onEdit(Consumer<Edit> listener) {
         listeners.add(listener);
         return () -> listeners.remove(listener);
     }
 
-    /** Shows another text, from its beginning; there is nothing to undo in it. */
+    /** Loads another text, moves the cursor to its start and clears the undo history. */
     public void show(String text) {
         history.clear();
         state.set(new State(text, 0, 0));
     }
 
-    /** Chooses what is between the two places; the cursor goes to the second one. */
+    /** Selects the range between the two offsets, with the cursor at {@code caret}. */
     public void select(int anchor, int caret) {
         history.closeChange();
         int length = text().length();
         state.set(new State(text(), Math.clamp(anchor, 0, length), Math.clamp(caret, 0, length)));
     }
 
-    /** Puts this in the place of what is between; one change that can be undone. */
+    /** Replaces a range as one undoable edit. */
     public void replace(int from, int to, String by) {
         replace(from, to, by, UndoHistory.Kind.OTHER);
     }
 
-    /** Makes the text this one, as one change: what both begin and end with stays. */
+    /** Replaces the text as one undoable edit, leaving the common prefix and suffix untouched. */
     public void change(String text) {
         Edit edit = Edit.between(text(), text);
         if (edit.size() > 0) {
@@ -91,13 +89,13 @@ public final class TextBuffer {
         }
     }
 
-    /** Puts what was typed in the place of what is chosen. */
+    /** Replaces the selection with typed text. */
     void type(String typed) {
         State now = state.get();
         replace(now.from(), now.to(), typed, UndoHistory.Kind.TYPED);
     }
 
-    /** Takes away what is chosen, or else what stands between the cursor and this place. */
+    /** Deletes the selection or, if there is none, the text between the cursor and the offset. */
     void delete(int place) {
         State now = state.get();
         if (now.from() < now.to()) {
@@ -111,17 +109,15 @@ public final class TextBuffer {
         }
     }
 
-    /** Takes the last change back. */
     public void undo() {
         apply(history.undo());
     }
 
-    /** Makes the change again that was taken back last. */
     public void redo() {
         apply(history.redo());
     }
 
-    /** How the lines of the text end, most probably: that is how a new one ends. */
+    /** Returns the terminator for new lines, inferred from the first line. */
     String lineEnd() {
         int feed = text().indexOf('\n');
         return feed > 0 && text().charAt(feed - 1) == '\r' ? "\r\n" : "\n";

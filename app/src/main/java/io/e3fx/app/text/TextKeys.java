@@ -7,7 +7,7 @@ import javafx.scene.input.ClipboardContent;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 
-/** What keys do in a text. Keys that mean nothing here go on to the window. Confined to the FX thread. */
+/** Keyboard handling for a text view. Unhandled keys propagate to the window. Confined to the FX thread. */
 final class TextKeys {
 
     static final boolean IS_MAC =
@@ -16,7 +16,7 @@ final class TextKeys {
     private final TextView view;
     private final TextBuffer buffer;
 
-    /** The column that moving up and down keeps to; -1: the one where the cursor is. */
+    /** The column that vertical movement aims for, or -1 for the cursor's current column. */
     private int goal = -1;
 
     TextKeys(TextView view, TextBuffer buffer) {
@@ -114,7 +114,7 @@ final class TextKeys {
         return true;
     }
 
-    /** A place at the end of a row whose line goes on would be the beginning of the next row. */
+    /** Stops short of the end of a wrapped row, because that offset belongs to the next row. */
     private static int place(Rows rows, int row, int column) {
         int place = Columns.place(rows.text(), rows.start(row), rows.end(row), column);
         return rows.goesOn(row) && place == rows.end(row) ? CursorMovement.previous(rows.text(), place) : place;
@@ -228,7 +228,6 @@ final class TextKeys {
         paste(buffer);
     }
 
-    /** Puts what is chosen on the clipboard. */
     static void copy(TextBuffer buffer) {
         String chosen = buffer.stateProperty().get().chosen();
         if (!chosen.isEmpty()) {
@@ -238,13 +237,12 @@ final class TextKeys {
         }
     }
 
-    /** Moves what is chosen to the clipboard. */
     static void cut(TextBuffer buffer) {
         copy(buffer);
         buffer.type("");
     }
 
-    /** Puts what is on the clipboard in the place of what is chosen; its lines end as those of the text do. */
+    /** Replaces the selection with the clipboard's text, converted to the buffer's line endings. */
     static void paste(TextBuffer buffer) {
         Clipboard clipboard = Clipboard.getSystemClipboard();
         if (clipboard.hasString()) {

@@ -8,7 +8,7 @@ import javafx.scene.input.ContextMenuEvent;
 import javafx.scene.input.MouseButton;
 import javafx.scene.input.MouseEvent;
 
-/** What the mouse does in a text, and its menu. Confined to the FX thread. */
+/** Mouse handling and the context menu for a text view. Confined to the FX thread. */
 final class TextMouse {
 
     private final TextView view;

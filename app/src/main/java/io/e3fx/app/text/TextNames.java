@@ -3,18 +3,18 @@ package io.e3fx.app.text;
 import java.util.function.UnaryOperator;
 
 /**
- * What a view of a text says in words. Immutable.
+ * The localized labels of a text view. Immutable.
  *
- * @param name what the text is, for those who can't see it
+ * @param name the accessible name
  */
 public record TextNames(
         String name, String cut, String copy, String paste, String selectAll, String undo, String redo) {
 
     /**
-     * The product's texts.
+     * Looks up the labels in the app's bundle.
      *
-     * @param name what the text is
-     * @param texts gives the text of a name
+     * @param name the accessible name
+     * @param texts returns the text for a bundle key
      */
     public static TextNames of(String name, UnaryOperator<String> texts) {
         return new TextNames(

@@ -7,36 +7,33 @@ import javafx.geometry.Point2D;
 import javafx.scene.layout.Pane;
 import javafx.scene.shape.Rectangle;
 
-/**
- * The rows of a text that are on the screen, with their colours, what is marked in them, and the cursor. Confined to the FX
- * thread.
- */
+/** Renders the visible rows of a text with syntax colours, highlights and the cursor. Confined to the FX thread. */
 final class TextPage extends Pane {
 
-    /** Beside the numbers of the lines. */
+    /** The padding on each side of the line numbers. */
     static final double PAD = 6;
 
     private static final double CARET_WIDTH = 1.6;
 
-    /** So many parts are laid out anew in one frame; what is more waits for the next one, without its colours. */
+    /** The most runs to lay out per frame. Further rows are shown without colours until a later frame. */
     private static final int MOST_WORK = 250;
 
     /**
-     * What part of a text is shown, and where.
+     * The visible part of the text and its geometry.
      *
-     * @param gutterWidth where the numbers of the lines end
-     * @param scrolled by so many pixels the text is moved to the left
-     * @param textWidth how much room there is for it
+     * @param gutterWidth the width of the line number column
+     * @param scrolled the horizontal scroll offset in pixels
+     * @param textWidth the width available for the text
      */
     record Sight(
             Rows rows, Scroll scroll, FontMetrics metrics, double gutterWidth, double scrolled, double textWidth) {}
 
-    /** Where the text begins. */
+    /** The x coordinate at which the text starts. */
     static double textX(double gutterWidth) {
         return gutterWidth + 1.5 * PAD;
     }
 
-    /** Whether the cursor is in the text, and what can be done there. */
+    /** Whether the view has the focus and, if so, whether it is editable. */
     enum Focus {
         AWAY,
         READING,
@@ -55,10 +52,10 @@ final class TextPage extends Pane {
     private int currentFound = -1;
 
     /**
-     * An empty page.
+     * Creates an empty page.
      *
-     * @param styleClasses of the kinds of coloured parts, by their numbers
-     * @param again asks for the next frame, in which the page is to be shown again
+     * @param styleClasses the style class for each kind of span
+     * @param again requests another rendering pass, to finish deferred colouring
      */
     TextPage(List<String> styleClasses, Runnable again) {
         this.styleClasses = List.copyOf(styleClasses);
@@ -83,14 +80,14 @@ final class TextPage extends Pane {
         currentFound = current;
     }
 
-    /** Moves colours and marks along with a change of the text. */
+    /** Shifts the colours and highlights for an edit. */
     void follow(Edit edit) {
         colours = colours.after(edit);
         found = found.after(edit);
         currentFound = -1;
     }
 
-    /** How much of the page is seen. */
+    /** Sets the size of the visible area. */
     void clip(double width, double height) {
         clip.setWidth(width);
         clip.setHeight(height);
@@ -101,18 +98,18 @@ final class TextPage extends Pane {
         colouring.stop();
     }
 
-    /** The row as it is shown; only for rows in sight. */
+    /** Returns the view of a row, which must be visible. */
     RowView row(int row) {
         return pool.get(row % pool.size());
     }
 
-    /** The lower end of the cursor. */
+    /** The screen position of the bottom of the cursor. */
     Point2D caretOnScreen() {
         Bounds bounds = caret.localToScreen(caret.getBoundsInLocal());
         return bounds == null ? Point2D.ZERO : new Point2D(bounds.getMinX(), bounds.getMaxY());
     }
 
-    /** Shows what is in sight. */
+    /** Renders the visible rows. */
     void show(Sight sight, TextBuffer.State state, Focus focus) {
         FontMetrics metrics = sight.metrics();
         fill(Math.min(sight.scroll().page() + 3, sight.rows().count()));
@@ -141,7 +138,7 @@ final class TextPage extends Pane {
         placeCaret(sight, state, focus);
     }
 
-    /** So many views of rows there are at least. */
+    /** Grows the pool of row views to at least this size. */
     private void fill(int needed) {
         while (pool.size() < needed) {
             RowView view = new RowView();

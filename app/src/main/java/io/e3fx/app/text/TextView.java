@@ -15,8 +15,8 @@ import javafx.util.Subscription;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Shows a text of any size: only the rows on the screen are nodes. It wraps, numbers the lines, marks what is chosen and
- * found, and takes keys, mouse and input methods. Confined to the FX thread.
+ * A virtualized editor for text of any size: only the visible rows are nodes. Supports wrapping, line numbers,
+ * selection and search highlights, and keyboard, mouse and input method events. Confined to the FX thread.
  */
 public final class TextView extends Region implements UndoableText {
 
@@ -40,9 +40,9 @@ public final class TextView extends Region implements UndoableText {
     private boolean isCaretWanted;
 
     /**
-     * Shows what is in the buffer.
+     * Creates a view of the buffer.
      *
-     * @param styleClasses of the kinds of coloured parts, by their numbers
+     * @param styleClasses the style class for each kind of span
      */
     public TextView(TextBuffer buffer, List<String> styleClasses, TextNames names) {
         this.buffer = buffer;
@@ -76,12 +76,11 @@ public final class TextView extends Region implements UndoableText {
         new InputMethods(this, buffer);
     }
 
-    /** Whether lines are broken where the view ends. */
+    /** Whether lines wrap at the edge of the view. */
     public BooleanProperty wrapsProperty() {
         return wraps;
     }
 
-    /** Whether it can be typed into. */
     public BooleanProperty editableProperty() {
         return editable;
     }
@@ -101,23 +100,23 @@ public final class TextView extends Region implements UndoableText {
         buffer.redo();
     }
 
-    /** Colours these parts. */
+    /** Sets the spans for syntax highlighting. */
     public void colour(Spans parts) {
         page.colour(parts);
         requestLayout();
     }
 
     /**
-     * Marks what was found.
+     * Highlights search matches.
      *
-     * @param current the number of the one that is looked at; -1: none
+     * @param current the index of the current match, or -1 for none
      */
     public void find(Spans parts, int current) {
         page.find(parts, current);
         requestLayout();
     }
 
-    /** Puts the cursor at the beginning of a line, counted from 0, and a place in it. */
+    /** Moves the cursor to a 0-based line and column. */
     public void goTo(int line, int column) {
         int row = rows.rowOfLine(line);
         int end = rows.end(row);
@@ -128,12 +127,11 @@ public final class TextView extends Region implements UndoableText {
         buffer.select(place, place);
     }
 
-    /** How many lines the text has. */
     public int lineCount() {
         return currentRows().lineCount();
     }
 
-    /** Gives up what it follows. */
+    /** Unsubscribes from the buffer and stops the timers. */
     public void close() {
         following.unsubscribe();
         page.stop();
@@ -154,7 +152,7 @@ public final class TextView extends Region implements UndoableText {
         scrollTo(scroll.top() + count * metrics.rowHeight());
     }
 
-    /** The place that is nearest to a point. */
+    /** Returns the text offset nearest to a point. */
     int placeAt(double x, double y) {
         layout();
         int row = scroll.rowAt(y);

@@ -8,21 +8,21 @@ import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 
 /**
- * Words or a regular expression to look for in texts. An expression may need longer than the universe lasts: work on each text
- * ends at its deadline or when its thread is interrupted. Immutable.
+ * A literal or regular expression search pattern. Because of catastrophic backtracking, matching on each text is
+ * aborted at a deadline or when the thread is interrupted. Immutable.
  */
 public final class TimedPattern {
 
-    /** A person has given up by then; honest expressions need milliseconds for a megabyte. */
+    /** As long as a user will wait. Well-behaved expressions take milliseconds per megabyte. */
     public static final Duration LONGEST = Duration.ofSeconds(2);
 
-    /** Whether great and small letters differ. */
+    /** Whether matching is case-sensitive. */
     public enum Case {
         EXACT,
         IGNORED
     }
 
-    /** What the query is. */
+    /** Whether the query is literal text or a regular expression. */
     public enum Kind {
         WORDS,
         EXPRESSION
@@ -35,9 +35,9 @@ public final class TimedPattern {
     }
 
     /**
-     * What is looked for; in an expression {@code ^} and {@code $} stand for the ends of lines.
+     * Compiles the query. In a regular expression, {@code ^} and {@code $} match at line boundaries.
      *
-     * @throws PatternSyntaxException when the expression can't be read
+     * @throws PatternSyntaxException if the regular expression is invalid
      */
     public static TimedPattern of(String query, Case caseRule, Kind kind) {
         int flags = Pattern.MULTILINE
@@ -46,7 +46,7 @@ public final class TimedPattern {
         return new TimedPattern(Pattern.compile(query, flags));
     }
 
-    /** Does this with a matcher of the text; absent when that took too long. */
+    /** Applies the function to a matcher for the text; absent if matching was aborted. */
     public <T> Optional<T> on(String text, Function<? super Matcher, T> work) {
         long end = System.nanoTime() + LONGEST.toNanos();
         try {
@@ -60,7 +60,7 @@ public final class TimedPattern {
         private static final long serialVersionUID = 1L;
     }
 
-    /** A text that looks at the clock while it is read. */
+    /** A character sequence that periodically checks the deadline as it is read. */
     private static final class Watched implements CharSequence {
         private static final int LOOK_EVERY = 4_096;
 

@@ -4,16 +4,16 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
 
-/** The changes that can be undone and done again. What is typed without a pause of another kind is one change. */
+/** The undo and redo stacks. Consecutive keystrokes of the same kind are coalesced into one change. */
 final class UndoHistory {
 
-    /** More changes than anyone takes back one by one. */
+    /** More changes than a user would undo one by one. */
     static final int MOST_CHANGES = 10_000;
 
-    /** Laying a value of the largest size out anew a few times; what is older is let go. */
+    /** Enough to reformat a value of the maximum size a few times. Older changes are dropped. */
     static final long MOST_CHARACTERS = 32_000_000;
 
-    /** How a change came about: only alike ones grow together. */
+    /** How a change was made. Only changes of the same kind are coalesced. */
     enum Kind {
         TYPED,
         BACKWARD,
@@ -34,7 +34,7 @@ final class UndoHistory {
         characters = 0;
     }
 
-    /** The next change begins anew, for instance because the cursor was put elsewhere. */
+    /** Prevents the next edit from being coalesced with the last one, for example after the cursor has moved. */
     void closeChange() {
         isClosed = true;
     }
@@ -55,7 +55,7 @@ final class UndoHistory {
         }
     }
 
-    /** What is to be applied to take the last change back. */
+    /** Returns the edit that undoes the last change. */
     Optional<Edit> undo() {
         isClosed = true;
         if (done.isEmpty()) {
@@ -66,7 +66,7 @@ final class UndoHistory {
         return Optional.of(last.edit().inverse());
     }
 
-    /** What is to be applied to make the change again that was taken back last. */
+    /** Returns the edit that redoes the last undone change. */
     Optional<Edit> redo() {
         isClosed = true;
         if (undone.isEmpty()) {

@@ -1,19 +1,19 @@
 package io.e3fx.app.text;
 
 /**
- * What stands on the screen for characters that have no shape or that would move others about: one character for one, so
- * that places stay the same. Stateless.
+ * Replaces invisible and layout-altering characters with visible symbols. The replacement is one for one, so offsets
+ * are preserved. Stateless.
  */
 final class VisibleCharacters {
 
-    /** In every font, unlike the pictures of control characters. */
+    /** Available in every font, unlike the Unicode control pictures. */
     private static final char RETURN = '\u21B5';
 
     private static final char OTHER = '\u00A4';
 
     private VisibleCharacters() {}
 
-    /** Whether the character is shown by a sign. */
+    /** Whether the character is displayed as a symbol. */
     static boolean isSign(char c) {
         if ((c >= ' ' && c < 0x7F) || c == '\t') {
             return false;
@@ -26,7 +26,7 @@ final class VisibleCharacters {
                 || c == '\uFEFF';
     }
 
-    /** The text as it is shown. */
+    /** Returns the range with the symbols substituted. */
     static String shown(String text, int from, int to) {
         int at = from;
         while (at < to && !isReplaced(text, at)) {
@@ -51,7 +51,7 @@ final class VisibleCharacters {
         return isSign(c) || (Character.isSurrogate(c) && isAlone(text, at));
     }
 
-    /** Half a character can't be drawn. */
+    /** Whether the surrogate is unpaired, and so cannot be drawn. */
     private static boolean isAlone(String text, int at) {
         char c = text.charAt(at);
         return Character.isHighSurrogate(c)

@@ -1,6 +1,6 @@
 /**
- * A text on the screen, of any size and with any characters: its rows, its changes with undo, the view that shows and
- * edits it. Knows nothing of keys and formats.
+ * An editor for text of any size and content: row layout, edits with undo, and the view. Independent of keys and
+ * formats.
  */
 @NullMarked
 package io.e3fx.app.text;

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /** Finds the gaps between acknowledged probes. A gap needs an earlier acknowledgement, which shows that the probe works. */
 final class GapDetector {
 
-    /** Anything shorter is latency. */
+    /** A shorter delay counts as latency, not as a gap. */
     static final Duration MIN_GAP = Duration.ofMillis(300);
 
     /** The send times of the last unacknowledged probes, one for each endpoint. */

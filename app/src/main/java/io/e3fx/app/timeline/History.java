@@ -34,7 +34,7 @@ final class History {
     /** Writes are known to have worked throughout only between acknowledgements that are this close. */
     private static final Duration MAX_WRITE_SILENCE = Duration.ofMillis(700);
 
-    /** Limits the write latencies to as many as a track holds in an hour. */
+    /** Samples write latencies at this interval, so that an hour of them fits in a track. */
     private static final Duration LATENCY_STEP = Duration.ofMillis(500);
 
     record Lane(String name, Track<Role> roles, Track<List<Fault>> faults) {}
@@ -105,7 +105,7 @@ final class History {
         return Objects.requireNonNull(metrics.get(metric));
     }
 
-    /** When write probes were acknowledged. */
+    /** The periods in which write probes were acknowledged. */
     Track<Boolean> writes() {
         return writes;
     }
@@ -229,7 +229,9 @@ final class History {
                         .max());
     }
 
-    /** Absent unless both polls reached a member that follows a leader: one that catches up would look like a burst. */
+    /**
+     * Empty unless both polls reached a member that has a leader, because a member catching up would look like a burst.
+     */
     private OptionalDouble revisionsPerSecond(Observation now) {
         if (previous == null) {
             return OptionalDouble.empty();

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import javafx.scene.canvas.GraphicsContext;
 
-/** Draws the charts below the lanes. Beside each stands its value at the cursor, or else the newest one. */
+/** Draws the charts below the lanes. Each is labelled with its value at the cursor, or else its newest value. */
 record MetricPainter(Pen pen, TimeAxis axis, History history, TimelineTexts texts, Optional<Instant> cursor) {
 
     /** The series of each chart. */

@@ -15,8 +15,9 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Sends write probes to the members in turn, without waiting for earlier ones, so that a hanging request does not lengthen a
- * gap. Stops for good when a probe is rejected. Results are buffered and never wake the FX thread. Thread-safe.
+ * Sends write probes to the members in turn, without waiting for earlier ones, so that a hanging request does not
+ * lengthen a gap. Stops permanently when a probe is rejected. Results are buffered and never wake the FX thread.
+ * Thread-safe.
  */
 final class ProbeLoop implements AutoCloseable {
 

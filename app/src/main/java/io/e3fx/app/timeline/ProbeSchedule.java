@@ -4,14 +4,17 @@ import java.time.Duration;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/** Decides when a write probe is due. Each costs every member an fsync, so they are rare while nobody looks and nothing happens. */
+/**
+ * Decides when a write probe is due. Each probe costs every member an fsync, so probes are rare while the timeline is
+ * hidden and the cluster is stable.
+ */
 final class ProbeSchedule {
 
     static final Duration FAST = Duration.ofMillis(100);
     static final Duration SHOWN = Duration.ofMillis(250);
     static final Duration IDLE = Duration.ofSeconds(5);
 
-    /** How long a disturbance keeps the rate high. A cluster that stays down is not probed fast for ever. */
+    /** How long the rate stays high after a change or failure. Limits fast probing of a cluster that stays down. */
     static final Duration ALERT = Duration.ofSeconds(15);
 
     private @Nullable Instant lastSent;
@@ -40,7 +43,7 @@ final class ProbeSchedule {
         isWaiting = false;
     }
 
-    /** The time until the next probe is due; zero or negative if it is. */
+    /** The time until the next probe; zero or negative if it is already due. */
     Duration remaining(Instant now) {
         if (lastSent == null || now.isBefore(lastSent)) {
             return Duration.ZERO;
@@ -49,7 +52,7 @@ final class ProbeSchedule {
         return Duration.between(now, lastSent.plus(isAlert ? FAST : isShown ? SHOWN : IDLE));
     }
 
-    /** Whether the time since the last probe is not that of a running schedule: the computer slept, or its clock was set. */
+    /** Whether time has jumped since the last probe, because the computer slept or its clock was changed. */
     boolean hasSkipped(Instant now) {
         return lastSent != null && (now.isBefore(lastSent) || now.isAfter(lastSent.plus(IDLE.multipliedBy(2))));
     }

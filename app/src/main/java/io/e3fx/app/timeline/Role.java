@@ -8,11 +8,11 @@ enum Role {
     LEADER,
     FOLLOWER,
     LEARNER,
-    /** It responds, but this user may not read its role. */
+    /** The member responds, but this user may not read its role. */
     UP,
     NO_LEADER,
     ISOLATED,
-    /** It does not respond, for an unknown reason. */
+    /** The member does not respond, for an unknown reason. */
     UNREACHABLE,
     STOPPED,
     PAUSED,

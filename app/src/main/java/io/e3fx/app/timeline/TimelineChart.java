@@ -78,7 +78,7 @@ public final class TimelineChart extends Region {
         return range;
     }
 
-    /** How often the canvas has been drawn. */
+    /** The number of times the canvas has been drawn. */
     public long drawCount() {
         return drawCount;
     }
@@ -200,7 +200,7 @@ public final class TimelineChart extends Region {
         }
     }
 
-    /** What is known about one time, line by line. */
+    /** The lines of the cursor's readout at the given time. */
     private List<String> readout(Instant time) {
         History history = model.history();
         List<String> lines = new ArrayList<>(List.of(TimelineTexts.time(time)));

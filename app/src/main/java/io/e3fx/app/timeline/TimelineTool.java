@@ -16,7 +16,6 @@ public final class TimelineTool implements Tool {
     /** Shows the section. */
     public static final AppCommand OPEN = new AppCommand(ID, Icon.HISTORY, AppCommand.Place.CLUSTER);
 
-    /** Its menu commands. */
     public static final List<AppCommand> COMMANDS = List.of(OPEN);
 
     private final Page page;

@@ -41,7 +41,7 @@ public final class TimelineViewModel implements AutoCloseable {
         probing.subscribe((_, _) -> restartProbe());
     }
 
-    /** Continues the history with the session that polls the members from now on. */
+    /** Continues the history with the polls of the given session. */
     public void follow(KeyspaceSession polling, MembersViewModel members) {
         if (session.equals(Optional.of(polling))) {
             return;
@@ -66,7 +66,7 @@ public final class TimelineViewModel implements AutoCloseable {
         return history;
     }
 
-    /** The time of the last poll, which changes whenever the history has. */
+    /** The time of the last poll. Observe it to be notified of changes to the history. */
     ObservableValue<Instant> updatedProperty() {
         return updated;
     }

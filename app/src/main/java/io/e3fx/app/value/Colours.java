@@ -7,22 +7,22 @@ import io.e3fx.app.text.Spans;
 import java.util.List;
 import java.util.Locale;
 
-/** Colours the parts of a value. Stateless. */
+/** Computes the syntax highlighting of a value. Stateless. */
 final class Colours {
 
-    /** Longer values are shown without colours: their parts would take a hundred megabytes. */
+    /** Longer values are not highlighted, because their tokens would take about 100 MB. */
     static final int MOST_CHARACTERS = 2_000_000;
 
     private static final List<Token.Kind> KINDS = List.of(Token.Kind.values());
 
-    /** The style classes of the kinds of parts. */
+    /** The style class for each kind of token. */
     static final List<String> STYLE_CLASSES = KINDS.stream()
             .map(kind -> "code-" + kind.name().toLowerCase(Locale.ROOT))
             .toList();
 
     private Colours() {}
 
-    /** The parts of the value that get colours. */
+    /** Returns the spans to highlight. */
     static Spans of(Format format, String value) {
         if (value.length() > MOST_CHARACTERS) {
             return Spans.none();

@@ -15,16 +15,16 @@ import io.e3fx.launcher.client.Bytes;
 import java.nio.charset.Charset;
 import java.util.Optional;
 
-/** What came of showing a value in another way. Immutable. */
+/** The result of converting a value for display. Immutable. */
 sealed interface Conversion {
 
-    /** This is to be shown, with these colours. */
+    /** The text to display, with its highlighting. */
     record Text(String text, Spans colours) implements Conversion {}
 
-    /** It can't be shown so. */
+    /** The value cannot be converted. */
     record Refused(ConversionFailure failure) implements Conversion {}
 
-    /** The value in another way; takes its time. */
+    /** Converts the value for a display mode. May be slow. */
     static Conversion of(
             Display display, Format format, Charset charset, Bytes value, long modRevision, Disclosure disclosure) {
         return switch (display) {

@@ -3,24 +3,24 @@ package io.e3fx.app.value;
 import io.e3fx.app.formats.FormatCheck;
 import java.nio.charset.Charset;
 
-/** Why a value was not shown or laid out as it was asked for. Immutable. */
+/** The reason why a value could not be converted or reformatted. Immutable. */
 sealed interface ConversionFailure {
 
-    /** It breaks the rules of its format. */
+    /** The value has a syntax error. */
     record Broken(FormatCheck.Invalid error) implements ConversionFailure {}
 
-    /** It can't be done with this value. */
+    /** The value cannot be reformatted, for the given reason. */
     record Impossible(FormatCheck.Reason reason) implements ConversionFailure {}
 
-    /** Its bytes are no text in this charset. */
+    /** The decoded bytes are not valid in this charset. */
     record NoText(Charset charset) implements ConversionFailure {}
 
-    /** Its bytes are not what they begin as, or too many. */
+    /** The encoded data is corrupt or too large. */
     record Damaged() implements ConversionFailure {}
 
-    /** What was typed stands for no bytes. */
+    /** The typed text is not valid hex or base64. */
     record NoBytes() implements ConversionFailure {}
 
-    /** It is not base64 any more. */
+    /** The value is no longer valid base64. */
     record NoBase64() implements ConversionFailure {}
 }

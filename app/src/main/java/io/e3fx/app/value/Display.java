@@ -6,30 +6,30 @@ import java.util.Optional;
 
 /** How a value is shown. */
 enum Display {
-    /** As it is stored. */
+    /** As stored. */
     AS_IS,
-    /** In lines for reading. */
+    /** Pretty-printed. */
     LAID_OUT,
-    /** As short as it can be written. */
+    /** Without optional whitespace. */
     MINIFIED,
-    /** The text that its base64 stands for. */
+    /** Decoded from base64, as text. */
     DECODED,
-    /** The bytes that its base64 stands for. */
+    /** Decoded from base64, as a hex dump. */
     DECODED_BYTES,
-    /** Its own bytes. */
+    /** The raw bytes as a hex dump. */
     BYTES,
-    /** Its own bytes in digits, which can be typed into. */
+    /** The raw bytes as editable hex digits. */
     HEX,
-    /** Its own bytes in base64, which can be typed into. */
+    /** The raw bytes as editable base64. */
     BASE64,
-    /** What gzip has packed. */
+    /** Decompressed with gzip. */
     UNPACKED,
     /** A Kubernetes object as YAML. */
     OBJECT,
     /** A protobuf message by field numbers. */
     PROTOBUF;
 
-    /** How its bytes are written when they can be typed into, other than as the text that they are. */
+    /** The encoding in which this mode edits raw bytes, if it does. */
     Optional<ByteSpelling> spelling() {
         return switch (this) {
             case HEX -> Optional.of(ByteSpelling.HEX);
@@ -39,12 +39,12 @@ enum Display {
         };
     }
 
-    /** Whether the value can be typed into as it is shown. */
+    /** Whether the value can be edited in this mode. */
     boolean isTyped() {
         return this == AS_IS || spelling().isPresent();
     }
 
-    /** How a value of this kind is shown when nobody has chosen. */
+    /** The default mode for a kind of value. */
     static Display of(ByteKind kind, boolean isTyped) {
         return switch (kind) {
             case TEXT -> AS_IS;

@@ -19,7 +19,7 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 
-/** Asks what is looked for, and what it is replaced by. Hidden until it is wanted. */
+/** The find and replace bar. Hidden until it is opened. */
 final class FindBar extends VBox implements AutoCloseable {
 
     private final FindViewModel model;
@@ -32,9 +32,9 @@ final class FindBar extends VBox implements AutoCloseable {
     private final Subscriptions subscriptions = new Subscriptions();
 
     /**
-     * A hidden bar.
+     * Creates a hidden bar.
      *
-     * @param back puts the cursor back into the text
+     * @param back returns the focus to the text
      */
     FindBar(FindViewModel model, Texts texts, Runnable back) {
         this.model = model;
@@ -70,9 +70,9 @@ final class FindBar extends VBox implements AutoCloseable {
     }
 
     /**
-     * Asks.
+     * Opens the bar.
      *
-     * @param withReplacement whether also for what it is replaced by
+     * @param withReplacement whether to show the replacement row
      */
     void ask(boolean withReplacement) {
         Nodes.show(second, withReplacement);
@@ -82,7 +82,7 @@ final class FindBar extends VBox implements AutoCloseable {
         query.selectAll();
     }
 
-    /** Takes the replacement away where nothing can be replaced. */
+    /** Hides the replacement row if the text is read-only. */
     void setEditable(boolean isEditable) {
         if (!isEditable) {
             Nodes.show(second, false);
@@ -94,7 +94,7 @@ final class FindBar extends VBox implements AutoCloseable {
         subscriptions.close();
     }
 
-    /** Ends finding, and puts the cursor back. */
+    /** Closes the bar and returns the focus to the text. */
     void dismiss() {
         Nodes.show(this, false);
         model.end();

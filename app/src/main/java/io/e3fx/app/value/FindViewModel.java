@@ -16,22 +16,21 @@ import javafx.beans.property.StringProperty;
 import javafx.util.Subscription;
 
 /**
- * Finding in what is shown, and replacing while it can be typed into. Searches run in the background; late ones are
- * dropped. Confined to the FX thread.
+ * Find and replace in the displayed text. Searches run in the background, and stale results are dropped. Confined to
+ * the FX thread.
  */
 final class FindViewModel implements AutoCloseable {
 
-    /** A search begins when nothing was typed for so long. */
+    /** The debounce delay before a search starts. */
     private static final Duration QUIET = Duration.ofMillis(80);
 
     /**
-     * What was found. Immutable.
+     * The state of a search. Immutable.
      *
-     * @param places where
-     * @param current the number of the one that is chosen; -1: none
-     * @param isCut whether there may be more
-     * @param trouble why nothing is known
-     * @param isUnderWay whether the search is still under way
+     * @param places the matching ranges
+     * @param current the index of the selected match, or -1 for none
+     * @param isCut whether there may be more matches
+     * @param trouble the failure, if the search failed
      */
     record Findings(Spans places, int current, boolean isCut, Optional<Result> trouble, boolean isUnderWay) {
         static final Findings NONE = new Findings(Spans.none(), -1, false, Optional.empty(), false);
@@ -89,7 +88,7 @@ final class FindViewModel implements AutoCloseable {
         return findings.getReadOnlyProperty();
     }
 
-    /** Begins to find, from the cursor on; what is chosen on one line is what is looked for. */
+    /** Starts searching from the cursor. A short single-line selection becomes the query. */
     void open() {
         isOpen = true;
         TextBuffer.State now = buffer.stateProperty().get();
@@ -101,7 +100,7 @@ final class FindViewModel implements AutoCloseable {
         search(Step.FIRST, Duration.ZERO);
     }
 
-    /** Ends it; nothing is marked any more. */
+    /** Stops searching and clears the highlights. */
     void end() {
         isOpen = false;
         searching.cancel();
@@ -109,17 +108,17 @@ final class FindViewModel implements AutoCloseable {
         findings.set(Findings.NONE);
     }
 
-    /** Goes to the next place, from the last one to the first. */
+    /** Moves to the next match, wrapping around. */
     void next() {
         step(Step.NEXT);
     }
 
-    /** Goes to the place before, from the first one to the last. */
+    /** Moves to the previous match, wrapping around. */
     void previous() {
         step(Step.PREVIOUS);
     }
 
-    /** Replaces the place that is chosen, and goes to the next one. */
+    /** Replaces the selected match and moves to the next one. */
     void replace() {
         Findings now = findings.get();
         if (now.isUnderWay() || now.current() < 0) {
@@ -141,7 +140,7 @@ final class FindViewModel implements AutoCloseable {
         });
     }
 
-    /** Replaces all places, as one change. */
+    /** Replaces all matches as one undoable edit. */
     void replaceAll() {
         String text = buffer.text();
         TextSearch search = search();
@@ -234,7 +233,7 @@ final class FindViewModel implements AutoCloseable {
         findings.set(new Findings(places, current, findings.get().isCut(), Optional.empty(), false));
     }
 
-    /** The first one that begins there or behind. */
+    /** Returns the first match that starts at or after the offset. */
     private static int firstFrom(Spans places, int place) {
         int number = places.firstBehind(place);
         return number < places.count() && places.from(number) < place ? number + 1 : number;

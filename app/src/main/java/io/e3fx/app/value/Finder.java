@@ -8,7 +8,7 @@ import javafx.scene.Node;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 
-/** Finding in one text, and replacing where that can be typed into: with the bar that asks. Confined to the FX thread. */
+/** Find and replace for one text, including the find bar. Confined to the FX thread. */
 public final class Finder implements AutoCloseable {
 
     private final FindViewModel model;
@@ -17,11 +17,11 @@ public final class Finder implements AutoCloseable {
     private boolean isEditable;
 
     /**
-     * A finder that is not asked yet.
+     * Creates a finder with its bar hidden.
      *
-     * @param buffer the text; what is found is chosen in it
-     * @param mark told the places that are found, and the number of the one that is chosen, -1 for none
-     * @param back puts the cursor back into the text
+     * @param buffer the text, in which the current match is selected
+     * @param mark receives the matches and the index of the current one, or -1 for none
+     * @param back returns the focus to the text
      */
     public Finder(ValueContext context, TextBuffer buffer, ObjIntConsumer<Spans> mark, Runnable back) {
         model = new FindViewModel(context, buffer);
@@ -30,28 +30,28 @@ public final class Finder implements AutoCloseable {
         subscriptions.add(model.findingsProperty().subscribe(now -> mark.accept(now.places(), now.current())));
     }
 
-    /** What is put above the text; it shows itself when it is needed. */
+    /** The bar to place above the text. It manages its own visibility. */
     public Node bar() {
         return bar;
     }
 
-    /** Lets what is found be replaced, or not. */
+    /** Enables or disables replacing. */
     public void setEditable(boolean isEditable) {
         this.isEditable = isEditable;
         bar.setEditable(isEditable);
     }
 
-    /** Asks what is looked for. */
+    /** Opens the find bar. */
     public void find() {
         bar.ask(false);
     }
 
-    /** Asks what is looked for, and what it is replaced by if that is possible now. */
+    /** Opens the find bar, with the replacement row if the text is editable. */
     public void replace() {
         bar.ask(isEditable);
     }
 
-    /** Goes to the next place; asks what is looked for if that is not known. */
+    /** Moves to the next match, or opens the find bar if the query is empty. */
     public void next() {
         if (model.queryProperty().get().isEmpty()) {
             find();
@@ -60,7 +60,7 @@ public final class Finder implements AutoCloseable {
         }
     }
 
-    /** Goes to the place before; asks what is looked for if that is not known. */
+    /** Moves to the previous match, or opens the find bar if the query is empty. */
     public void previous() {
         if (model.queryProperty().get().isEmpty()) {
             find();
@@ -69,7 +69,7 @@ public final class Finder implements AutoCloseable {
         }
     }
 
-    /** Ends finding also while the cursor is in the text. */
+    /** Lets Escape close the find bar while the text has the focus. */
     public void escape(KeyEvent press) {
         if (press.getCode() == KeyCode.ESCAPE && bar.isVisible()) {
             bar.dismiss();

@@ -30,7 +30,7 @@ import javafx.scene.control.ToggleGroup;
 import javafx.scene.control.Tooltip;
 import javafx.scene.layout.HBox;
 
-/** What a value is taken for, how it is shown, and what can be done to its layout. */
+/** The toolbar above a value: its format, its display mode and the reformatting actions. */
 final class FormatBar extends HBox implements AutoCloseable {
 
     private static final List<Charset> CHARSETS = List.of(
@@ -109,7 +109,7 @@ final class FormatBar extends HBox implements AutoCloseable {
         charset.getItems().setAll(charsets(now));
     }
 
-    /** What the menus depend on: they are not made anew with each letter that is typed. */
+    /** The state that the menus depend on, so that they are not rebuilt on every keystroke. */
     private record Offer(Display display, Charset charset, Optional<Format> chosen, ValueState.Facts facts) {}
 
     private List<RadioMenuItem> charsets(ValueState now) {
@@ -174,7 +174,7 @@ final class FormatBar extends HBox implements AutoCloseable {
         menu.setAccessibleText(texts.get(name));
         menu.setTooltip(new Tooltip(texts.get(name)));
         menu.setMinWidth(USE_PREF_SIZE);
-        // The name of the control is followed by what it says now.
+        // The accessible text is the control's name followed by its current value.
         subscriptions.add(menu.textProperty()
                 .subscribe(now -> menu.setAccessibleText(
                         "%s: %s".formatted(texts.get(name), now).strip())));

@@ -14,7 +14,7 @@ import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.HBox;
 
-/** Asks for a line, and a column in it. Hidden until it is wanted. */
+/** Prompts for a line and an optional column. Hidden until it is opened. */
 final class GoToLineBar extends HBox {
 
     private static final Pattern PLACE = Pattern.compile("\\s*(\\d{1,9})\\s*(?:[:,]\\s*(\\d{1,9})\\s*)?");
@@ -52,7 +52,6 @@ final class GoToLineBar extends HBox {
         Nodes.show(this, false);
     }
 
-    /** Asks. */
     void ask() {
         range.setText(texts.get("goToLine.range", view.lineCount()));
         range.getStyleClass().remove("field-problem");

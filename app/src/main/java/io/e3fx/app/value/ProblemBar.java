@@ -20,7 +20,7 @@ import javafx.scene.control.Tooltip;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.StackPane;
 
-/** Says below a value where it breaks its format's rules, or what it is that is shown. Hidden while there is nothing to say. */
+/** The bar below a value, which shows a syntax error or describes the display mode. Hidden if there is no message. */
 final class ProblemBar extends HBox implements AutoCloseable {
 
     private static final List<String> TONES = List.of("info", "warning", "danger");
@@ -35,7 +35,7 @@ final class ProblemBar extends HBox implements AutoCloseable {
     private Optional<FormatCheck.Invalid> place = Optional.empty();
     private Optional<Icon> said = Optional.empty();
 
-    /** What is done to go to a place of the value. */
+    /** Moves the cursor to a position in the value. */
     interface Jump {
         void to(int line, int column);
     }

@@ -8,37 +8,34 @@ import java.util.regex.Matcher;
 import java.util.regex.PatternSyntaxException;
 
 /**
- * What is looked for in a text. Immutable. An expression may need longer than the universe lasts: each search ends at its
- * deadline or when its thread is interrupted.
+ * A search within one text. Because of catastrophic backtracking, each search is aborted at a deadline or when its
+ * thread is interrupted. Immutable.
  *
- * @param query words or an expression
- * @param caseRule whether great and small letters differ
- * @param kind what the query is
+ * @param query literal text or a regular expression, depending on {@code kind}
  */
 record TextSearch(String query, Case caseRule, Kind kind) {
 
-    /** More places than anyone walks through; the count says so. */
+    /** More matches than a user would step through. The displayed count indicates when this limit is reached. */
     static final int MOST_FOUND = 10_000;
 
-    /** A text that grows over this by replacing is no value any more. */
+    /** Replacing is aborted beyond this length, which is too large for a value. */
     static final int LONGEST_RESULT = 8_000_000;
 
-    /** What came of a search. */
     sealed interface Result {
         /**
-         * These places.
+         * The matches.
          *
          * @param isCut whether there may be more
          */
         record Found(Spans places, boolean isCut) implements Result {}
 
-        /** This is the text after replacing, or what one place is replaced by. */
+        /** The whole text after replacing all matches, or the replacement for a single match. */
         record Replaced(String text, int count) implements Result {}
 
-        /** The expression can't be read: why, in the words of its reader. */
+        /** The regular expression or replacement is invalid. The message comes from its parser. */
         record Wrong(String message) implements Result {}
 
-        /** It would take too long, or make too much. */
+        /** The search timed out, or its result would be too large. */
         record TooMuch() implements Result {}
     }
 
@@ -46,7 +43,7 @@ record TextSearch(String query, Case caseRule, Kind kind) {
         Result on(Matcher matcher);
     }
 
-    /** All places in the text, empty ones left out. */
+    /** Finds all non-empty matches. */
     Result find(String text) {
         return guarded(text, matcher -> {
             Spans.Builder places = new Spans.Builder(64);
@@ -60,7 +57,7 @@ record TextSearch(String query, Case caseRule, Kind kind) {
         });
     }
 
-    /** What stands at one place after it was replaced; {@link Result.TooMuch} if the place is none any more. */
+    /** Returns the replacement for one match, or {@link Result.TooMuch} if the range no longer matches. */
     Result replacement(String text, int from, int to, String by) {
         return guarded(text, matcher -> {
             matcher.useTransparentBounds(true).useAnchoringBounds(false);
@@ -74,7 +71,7 @@ record TextSearch(String query, Case caseRule, Kind kind) {
         });
     }
 
-    /** The text with all places replaced. */
+    /** Returns the text with all matches replaced. */
     Result replaceAll(String text, String by) {
         return guarded(text, matcher -> {
             StringBuilder out = new StringBuilder(text.length());

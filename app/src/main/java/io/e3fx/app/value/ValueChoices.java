@@ -8,26 +8,26 @@ import java.util.Optional;
 import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.SimpleBooleanProperty;
 
-/** How a person wants values to be shown, in all panes alike. Confined to the FX thread. */
+/** The user's display preferences for values, shared by all panes. Confined to the FX thread. */
 public final class ValueChoices {
 
-    /** More keys than anyone chooses formats for by hand; the one that was chosen first is forgotten. */
+    /** More keys than a user would set formats for by hand. Beyond this limit, the oldest entry is evicted. */
     static final int MOST_KEYS = 1_000;
 
     private final BooleanProperty wraps = new SimpleBooleanProperty(true);
     private final Map<Key, Format> formats = new LinkedHashMap<>();
 
-    /** Whether lines are broken where the pane ends. */
+    /** Whether lines wrap at the edge of the pane. */
     public BooleanProperty wrapsProperty() {
         return wraps;
     }
 
-    /** The format that was chosen for the key. */
+    /** The format that the user selected for the key, if any. */
     Optional<Format> format(Key key) {
         return Optional.ofNullable(formats.get(key));
     }
 
-    /** Remembers a format, or that the value tells it. */
+    /** Sets the key's format; empty restores automatic detection. */
     void choose(Key key, Optional<Format> format) {
         formats.remove(key);
         format.ifPresent(chosen -> formats.put(key, chosen));

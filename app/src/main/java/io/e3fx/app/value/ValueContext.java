@@ -4,10 +4,10 @@ import io.e3fx.app.fx.Background;
 import io.e3fx.app.fx.Texts;
 
 /**
- * What every pane with a value needs. Immutable.
+ * The dependencies of a value pane. Immutable.
  *
- * @param texts the texts in the user's language
- * @param background where large values are looked at
- * @param choices how values are shown
+ * @param texts the localized texts
+ * @param background runs the analysis of large values
+ * @param choices the display preferences
  */
 public record ValueContext(Texts texts, Background background, ValueChoices choices) {}

@@ -14,7 +14,7 @@ import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.VBox;
 
-/** A value as text: with its format, its check, and finding in it. Hides which controls these are. */
+/** Shows a value as text, with format selection, validation and search. Encapsulates the underlying controls. */
 public final class ValuePane extends BorderPane implements AutoCloseable {
 
     private final ValueViewModel model;
@@ -23,7 +23,7 @@ public final class ValuePane extends BorderPane implements AutoCloseable {
     private final GoToLineBar goToBar;
     private final Subscriptions subscriptions = new Subscriptions();
 
-    /** An empty pane that can't be typed into. */
+    /** Creates an empty, read-only pane. */
     public ValuePane(String accessibleName, ValueContext context) {
         Texts texts = context.texts();
         model = new ValueViewModel(context);
@@ -56,20 +56,20 @@ public final class ValuePane extends BorderPane implements AutoCloseable {
         view.addEventHandler(KeyEvent.KEY_PRESSED, finder::escape);
     }
 
-    /** What is in it, as it is typed. */
+    /** The current value, updated as the user types. */
     public ReadOnlyObjectProperty<Bytes> valueProperty() {
         return model.valueProperty();
     }
 
-    /** Whether what is typed stands for no value, so that {@link #valueProperty} is still the one before. */
+    /** Whether the typed text cannot be decoded. If so, {@link #valueProperty} holds the last valid value. */
     public ReadOnlyBooleanProperty brokenProperty() {
         return model.brokenProperty();
     }
 
     /**
-     * Shows a value; the cursor stays where it is if the value is the same.
+     * Shows a value. The cursor does not move if the value is unchanged.
      *
-     * @param key whose value it is: what is chosen for one key holds when it is shown again
+     * @param key the value's key, under which the selected format is remembered
      */
     public void show(Key key, Bytes value) {
         show(key, value, 0);
@@ -80,17 +80,14 @@ public final class ValuePane extends BorderPane implements AutoCloseable {
         model.show(key, value, modRevision);
     }
 
-    /** Lets the value be typed into, or not. */
     public void setEditable(boolean isEditable) {
         model.setEditable(isEditable);
     }
 
-    /** Puts the cursor in. */
     public void focus() {
         view.requestFocus();
     }
 
-    /** Finds and replaces in it. */
     public Finder finder() {
         return finder;
     }
@@ -100,12 +97,12 @@ public final class ValuePane extends BorderPane implements AutoCloseable {
         goToBar.ask();
     }
 
-    /** Lays the value out: what is shown, or the draft while it is edited. */
+    /** Pretty-prints the draft while editing, and otherwise only the displayed text. */
     public void layOut() {
         model.layOut();
     }
 
-    /** Shortens the value: what is shown, or the draft while it is edited. */
+    /** Minifies the draft while editing, and otherwise only the displayed text. */
     public void minify() {
         model.minify();
     }
@@ -117,7 +114,7 @@ public final class ValuePane extends BorderPane implements AutoCloseable {
         view.close();
     }
 
-    /** Bytes are read in columns, which wrapping would break. */
+    /** Whether the display mode has aligned columns, which wrapping would break. */
     private boolean isTable() {
         return switch (model.stateProperty().get().display()) {
             case BYTES, DECODED_BYTES, HEX -> true;

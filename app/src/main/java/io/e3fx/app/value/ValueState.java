@@ -8,15 +8,14 @@ import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
 /**
- * How a value is shown and what is known of it. Immutable.
+ * A value's display settings and analysis results. Immutable.
  *
- * @param display how it is shown
- * @param charset what decoded bytes are read as
- * @param chosen the format that was chosen by hand
- * @param facts what is known of the value; of the one before until it was looked at
- * @param check whether it follows its format's rules; absent until that is known
- * @param failure why something that was asked for was not done
- * @param isEditable whether it can be typed into as it is shown
+ * @param charset the charset for decoded bytes
+ * @param chosen the format that the user selected
+ * @param facts the detected properties; those of the previous value until the analysis finishes
+ * @param check the validation result; absent until it is available
+ * @param failure the reason why the last conversion failed
+ * @param isEditable whether the value can be edited in the current display mode
  */
 record ValueState(
         Display display,
@@ -27,19 +26,12 @@ record ValueState(
         Optional<ConversionFailure> failure,
         boolean isEditable) {
 
-    /**
-     * What a value is by itself. Immutable.
-     *
-     * @param detected the format that it looks like
-     * @param isBase64 whether it can be read as base64
-     * @param bytes what its bytes are
-     */
+    /** The properties detected from a value's content. Immutable. */
     record Facts(Format detected, boolean isBase64, ByteKind bytes) {
 
         static final Facts NONE = new Facts(Format.PLAIN, false, ByteKind.TEXT);
     }
 
-    /** Nothing is shown. */
     static ValueState initial() {
         return new ValueState(
                 Display.AS_IS,
@@ -51,12 +43,12 @@ record ValueState(
                 false);
     }
 
-    /** The format that holds. */
+    /** The effective format: the selected one, or else the detected one. */
     Format format() {
         return chosen.orElse(facts.detected());
     }
 
-    /** With this display, as it should be and not as it could not be. */
+    /** Switches the display mode and clears any conversion failure. */
     ValueState shown(Display next, Charset nextCharset) {
         return new ValueState(next, nextCharset, chosen, facts, check, Optional.empty(), isEditable);
     }

@@ -23,16 +23,15 @@ import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.util.Subscription;
 
 /**
- * A value, how it is shown, and what is known of its format. What takes time is done in the background, and late results
- * are dropped. The value is changed by nothing but typing, and by laying it out or shortening it while it can be typed
- * into. Confined to the FX thread.
+ * A value with its display mode and detected format. Slow work runs in the background, and stale results are dropped.
+ * Only typing, and reformatting while editable, modify the value. Confined to the FX thread.
  */
 final class ValueViewModel implements AutoCloseable {
 
-    /** A value is looked at when nothing was typed for so long. */
+    /** The debounce delay before an edited value is analysed. */
     private static final Duration QUIET = Duration.ofMillis(150);
 
-    /** Up to this length colouring a value is quicker than a frame: it is done at once, and nothing flickers. */
+    /** Values up to this length are highlighted synchronously, which takes less than a frame and avoids flicker. */
     static final int LITTLE = 8_000;
 
     private final ValueChoices choices;
@@ -48,7 +47,7 @@ final class ValueViewModel implements AutoCloseable {
     private Key key = Key.ROOT;
     private long modRevision;
 
-    /** What the value was written in when it was last looked at. */
+    /** The format that the last analysis detected. */
     private Format told = Format.PLAIN;
 
     private boolean isShowing;
@@ -61,27 +60,26 @@ final class ValueViewModel implements AutoCloseable {
         typing = buffer.stateProperty().subscribe((before, now) -> taken(before, now));
     }
 
-    /** What is shown, and typed into. */
+    /** The displayed text, which the user edits. */
     TextBuffer buffer() {
         return buffer;
     }
 
-    /** The value itself, however it is shown. */
+    /** The underlying value, regardless of the display mode. */
     ReadOnlyObjectProperty<Bytes> valueProperty() {
         return value.getReadOnlyProperty();
     }
 
-    /** Whether what is typed stands for no value: the value is then the one before. */
+    /** Whether the typed text cannot be decoded. If so, the value is the last valid one. */
     ReadOnlyBooleanProperty brokenProperty() {
         return broken.getReadOnlyProperty();
     }
 
-    /** How it is shown, and what is known. */
     ReadOnlyObjectProperty<ValueState> stateProperty() {
         return state.getReadOnlyProperty();
     }
 
-    /** The parts of what is shown. */
+    /** The syntax highlighting of the displayed text. */
     ReadOnlyObjectProperty<Spans> coloursProperty() {
         return colours.getReadOnlyProperty();
     }
@@ -108,7 +106,7 @@ final class ValueViewModel implements AutoCloseable {
         show(newKey, newValue, 0);
     }
 
-    /** Shows the value of a key; of the same key in the same way as before. */
+    /** Shows a key's value. The display mode is retained if the key and the kind of value are unchanged. */
     void show(Key newKey, Bytes newValue, long newModRevision) {
         boolean isSameRevision = newModRevision == modRevision;
         modRevision = newModRevision;
@@ -148,7 +146,7 @@ final class ValueViewModel implements AutoCloseable {
         updateEditable();
     }
 
-    /** Lets the value be typed into, which shows it as it is. */
+    /** Enables or disables editing. Enabling it switches to an editable display mode. */
     void setEditable(boolean isEditable) {
         boolean isOther = isEditable != mayType;
         mayType = isEditable;
@@ -165,7 +163,7 @@ final class ValueViewModel implements AutoCloseable {
         updateEditable();
     }
 
-    /** Takes it for this format from now on; absent: for what it looks like. */
+    /** Overrides the format; empty restores automatic detection. */
     void choose(Optional<Format> format) {
         choices.choose(key, format);
         state.set(state.get().chosen(format));
@@ -176,12 +174,12 @@ final class ValueViewModel implements AutoCloseable {
         }
     }
 
-    /** Shows what its base64 stands for, read as this. */
+    /** Shows the base64-decoded value as text in this charset. */
     void decode(Charset charset) {
         convert(Display.DECODED, charset);
     }
 
-    /** Shows it in another way; the value stays what it is. */
+    /** Switches the display mode without changing the value. */
     void showAs(Display wanted) {
         if (wanted != Display.AS_IS) {
             convert(wanted, state.get().charset());
@@ -197,12 +195,12 @@ final class ValueViewModel implements AutoCloseable {
         updateEditable();
     }
 
-    /** Lays it out: the text itself while it can be typed into, else only what is shown. */
+    /** Pretty-prints the value if it is editable, and otherwise only the displayed text. */
     void layOut() {
         reformat(Display.LAID_OUT);
     }
 
-    /** Shortens it: the text itself while it can be typed into, else only what is shown. */
+    /** Minifies the value if it is editable, and otherwise only the displayed text. */
     void minify() {
         reformat(Display.MINIFIED);
     }
@@ -239,7 +237,7 @@ final class ValueViewModel implements AutoCloseable {
         Bytes text = value.get();
         Format format = state.get().format();
         if (wanted.spelling().isPresent()) {
-            // At once: nothing may be typed into what is not there yet.
+            // Convert synchronously, so that the user cannot type before the encoded text appears.
             converting.cancel();
             state.set(state.get().shown(wanted, charset));
             showText(wanted.spelling().get().spell(text), Spans.none(), false);
@@ -301,7 +299,9 @@ final class ValueViewModel implements AutoCloseable {
         return kind.isText() && value.size() <= LITTLE ? Format.atFirstSight(value.text()) : Format.PLAIN;
     }
 
-    /** Tells the format, colours and checks; until that is done, the format is what it was. */
+    /**
+     * Detects the format, highlights and validates in the background. The previous format applies until that finishes.
+     */
     private void look(Duration quiet) {
         Bytes shown = value.get();
         Optional<Format> chosen = state.get().chosen();
@@ -327,7 +327,7 @@ final class ValueViewModel implements AutoCloseable {
         state.set(state.get().editable(mayType && display.isTyped() && isLossless));
     }
 
-    /** What is known of a value. */
+    /** The result of analysing a value. */
     private record Look(Facts facts, Spans colours, FormatCheck check) {
         static Look at(Bytes value, Optional<Format> chosen, Format before) {
             ByteKind kind = ByteKind.of(value);

@@ -1,4 +1,4 @@
-/** The value of a key as text: shown, coloured, typed into. */
+/** Displaying, highlighting and editing a key's value as text. */
 @NullMarked
 package io.e3fx.app.value;
 

@@ -56,7 +56,7 @@ class AccountFormTest {
         assertThat(role("r", new Keys.Range(Bytes.of(""), Bytes.of("")))).isEmpty();
         assertThat(role("r", new Keys.Range(Bytes.of("a"), Bytes.of("b")))).isEmpty();
         assertThat(role("r", new Keys.Range(Bytes.of("b"), Bytes.of("b")))).contains(Wrong.ORDER);
-        // By their bytes, which are in another order than the characters of Java.
+        // Keys are ordered by their UTF-8 bytes, which differs from Java's string order.
         assertThat(role("r", new Keys.Range(Bytes.of("\uFFFD"), Bytes.of("\uD83D\uDE00"))))
                 .isEmpty();
     }

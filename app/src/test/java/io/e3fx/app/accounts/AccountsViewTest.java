@@ -53,7 +53,7 @@ class AccountsViewTest {
             cluster.apply(change);
         }
         Texts texts = Texts.load();
-        // What is read again later waits on a thread of its own.
+        // Delayed polls wait on a separate thread.
         model = new AccountsViewModel(
                 cluster.accounts("root"), new Background(clock.executor("test"), FxExtension.mailbox(clock)));
         view = new AccountsView(model, texts, new ProblemTexts(texts::get), asked::add);

@@ -37,7 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Users and roles by both APIs, on members of ours and of the real etcd. */
+/** Users and roles through both APIs, on our members and on real etcd. */
 class ClusterAccountsIT {
 
     private static final Credentials ROOT = new Credentials("root", "r00t s3cret");
@@ -46,7 +46,7 @@ class ClusterAccountsIT {
             new Permission(new Keys.Prefix(Bytes.of("/app/")), Permission.Access.READ_WRITE);
     private static final Permission READING = new Permission(new Keys.Key(Bytes.of("/one")), Permission.Access.READ);
 
-    /** What makes a user who may write below a directory, and read one key. */
+    /** Creates a user who may write below one directory and read one key. */
     private static final List<AccountChange> MADE = List.of(
             new AccountChange.AddUser(ROOT),
             new AccountChange.AddRole("editors"),
@@ -168,7 +168,7 @@ class ClusterAccountsIT {
         assertThat(read(accounts).role("r")).contains(new Role("r", List.of()));
     }
 
-    /** What was sent is done once more, on what is empty again, by the lines that are copied. */
+    /** Replays the logged requests as copied commands, after the accounts have been reset. */
     @ParameterizedTest
     @CsvSource({
         "OURS,V2,CURL",

@@ -39,7 +39,7 @@ final class Cell implements AutoCloseable {
     }
 
     /**
-     * The keys and leases before a feature, which its row edits into those after it.
+     * The expected keys and leases. Starts as the state before the feature runs, and is edited by the feature's row.
      *
      * @param overwritten keys that may get a new revision with the same value and lease
      */
@@ -137,7 +137,10 @@ final class Cell implements AutoCloseable {
         check(fixture.keepsQuorum(), feature, _ -> {});
     }
 
-    /** The feature must make exactly this change, or, unless it must succeed, make none and report a failure. */
+    /**
+     * Asserts that the feature makes exactly this change. Unless it must succeed, it may instead change nothing and
+     * report a failure.
+     */
     void check(boolean mustSucceed, Step feature, Consumer<Expected> change) {
         fixture.injectLateFaults();
         V3Store before = store();

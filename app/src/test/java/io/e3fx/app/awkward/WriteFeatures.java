@@ -64,7 +64,7 @@ final class WriteFeatures {
 
     private static final OperationLimits LIMITS = OperationLimits.defaults();
 
-    /** In virtual time, after which the user cancels a task that waits for the cluster. */
+    /** The virtual time after which the user cancels a task that is waiting for the cluster. */
     private static final Duration PATIENCE = Duration.ofSeconds(1);
 
     private final Cell cell;

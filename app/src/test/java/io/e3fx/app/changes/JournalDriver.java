@@ -3,7 +3,7 @@ package io.e3fx.app.changes;
 import io.e3fx.app.session.KeyAccess;
 import io.e3fx.launcher.client.Scheduler;
 
-/** Journals and undoes writes as a window does, for tests in other packages. */
+/** Journals and undoes writes as the app does, for tests in other packages. */
 public final class JournalDriver {
 
     public static final Class<? extends Job> UNDO_JOB = UndoRun.class;

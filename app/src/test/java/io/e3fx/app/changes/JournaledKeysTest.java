@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** What the journal records, and the guards of undo and redo. */
+/** Journal recording, and the guards of undo and redo. */
 class JournaledKeysTest {
 
     private static final JournalLimits LIMITS = new JournalLimits(3, 100, new SubtreeReader.Bounds(4, 50));

@@ -29,7 +29,7 @@ final class ModelCluster implements AutoCloseable {
     /**
      * The keys of a directory at a revision.
      *
-     * @param written those that this revision has put, even with the value that they had
+     * @param written the keys that this revision put, even if their value is unchanged
      */
     record Snapshot(Map<String, Entry> keys, Set<String> written) {}
 

@@ -17,8 +17,8 @@ final class ModelFaults {
     }
 
     /**
-     * The field TTL of a LeaseTimeToLiveResponse, before the granted TTL of the model's leases. It is set to 0: the app sees each
-     * of them in its last second, as it may with a short lease that is kept alive.
+     * Matches the TTL field of a LeaseTimeToLiveResponse for the model's leases. It is rewritten to 0, so that the app
+     * sees every lease in its last second, as can happen with a short lease that is kept alive.
      */
     private static final Pattern REMAINING_TTL =
             Pattern.compile("\\x18[\\x01-\\x7f](?=\\x20\\x%02x)".formatted(ModelRun.LEASE_SECONDS));

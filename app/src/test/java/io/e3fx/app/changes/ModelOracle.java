@@ -42,11 +42,12 @@ final class ModelOracle {
     }
 
     /**
-     * What became of the groups that the user asked for.
+     * The outcome of the groups that the user requested.
      *
-     * @param applied by the app
-     * @param preempted deletes that the other client made instead; after a lost response the app cannot tell the difference
-     * @param left the others
+     * @param applied the groups that the app applied
+     * @param preempted deletes that the other client made instead; after a lost response the app cannot tell the
+     *     difference
+     * @param left the groups that were not applied
      * @param disturbed the keys that the other client wrote
      */
     record Verdict(

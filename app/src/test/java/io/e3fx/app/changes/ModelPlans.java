@@ -27,11 +27,11 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * Previews compare, import and restore with all rows selected. The expected edits come from two flat maps, which know no
+ * Previews compare, import and restore with all rows selected. The expected edits come from two flat maps without
  * directories.
  *
- * @param user who writes
- * @param shown all keys of the seed, whoever may read them
+ * @param user the user who writes
+ * @param shown all keys of the seed, regardless of permissions
  */
 record ModelPlans(User user, Map<String, Entry> shown) {
     private static final OperationLimits LIMITS = OperationLimits.defaults();

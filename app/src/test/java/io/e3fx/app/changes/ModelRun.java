@@ -294,13 +294,13 @@ final class ModelRun {
         }
     }
 
-    /** Runs an operation beside a fault and the other client, and compares its report with the cluster. */
+    /** Runs an operation with an injected fault and a concurrent writer, and compares its report with the cluster. */
     private Verdict execute(ModelOperation operation, KeyAccess access, long previewRevision) {
         List<String> involved =
                 operation.asked().stream().flatMap(List::stream).map(Edit::key).toList();
         ModelFaults.Kind fault = pick(List.of(ModelFaults.Kind.values()));
-        // etcd cannot guard a create against a key that came and went, so a delayed one would be applied after a
-        // delete.
+        // etcd cannot guard a create against a key that was created and deleted again, so a delayed create would be
+        // applied after the delete.
         boolean mayDelete = fault != ModelFaults.Kind.DELAY_REQUEST && fault != ModelFaults.Kind.DELAY_PAST_END;
         if (!operation.name().startsWith("TTL") && random.nextInt(3) == 0) {
             foreignWrite(involved, true).run();
@@ -445,7 +445,7 @@ final class ModelRun {
                 access -> new TtlRun(access, List.of(Key.of(key).own()), change, notice, LIMITS, CLOCK));
     }
 
-    /** A write of the other client, usually at or beside a key of the operation. It is drawn now and sent later. */
+    /** Picks a random write for the other client to send later, usually at or near a key of the operation. */
     private Runnable foreignWrite(List<String> involved, boolean mayDelete) {
         String near = involved.isEmpty() ? randomKey() : pick(involved);
         String key = random.nextBoolean() ? near : near.substring(0, root.length() + 2) + pick(NAMES);

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Also with etcd's limits, its lease timer, and requests that are lost or delayed on a real connection. */
+/** Adds scenarios for etcd's limits, its lease timer, and requests that are lost or delayed on a real connection. */
 class RealEtcdV3WritesIT extends V3WritesScenarios {
 
     private static OneMember member;

@@ -237,7 +237,7 @@ Are you sure you want to continue connecting (yes/no/[fingerprint])?""";
         assertThat(opened.getFirst().endpoints()).containsExactly(endpoint);
     }
 
-    /** Whether all of it is shown, and not beyond the edge of the window. */
+    /** Whether the node is fully visible within the window. */
     private static boolean isWhole(FxRobot robot, String query) {
         Node node = robot.lookup(query).query();
         Bounds bounds = FxExtension.onFx(() -> node.localToScene(node.getLayoutBounds()));

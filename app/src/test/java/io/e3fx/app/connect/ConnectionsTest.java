@@ -102,7 +102,7 @@ class ConnectionsTest {
                 .isEmpty();
     }
 
-    /** The facts begin with these. */
+    /** Expects the fault, with details that start with {@code facts}. */
     private static void assertRejected(String text, Fault fault, Object... facts) {
         assertThatThrownBy(() -> ConnectionsJson.parse(text))
                 .isInstanceOfSatisfying(UnfitFileException.class, unfit -> {

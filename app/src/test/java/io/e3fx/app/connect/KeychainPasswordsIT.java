@@ -12,13 +12,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Passwords in GNOME's keychain, on a session bus of its own. */
+/** Stores passwords in GNOME Keyring, on a private session bus. */
 class KeychainPasswordsIT {
 
     private static final String PASSWORD = "p\u00e4ss \"word\"";
     private static final Path KEYCHAIN = Path.of("/usr/bin/gnome-keyring-daemon");
 
-    /** Runs what follows twice: one process keeps the password, the next one looks for it. */
+    /** Runs the appended command twice: the first process stores the password, and the second reads it. */
     private static final String SESSION =
             "printf x | gnome-keyring-daemon --unlock --components=secrets >&2 && \"$@\" keep && \"$@\"";
 
@@ -50,7 +50,7 @@ class KeychainPasswordsIT {
         assertThat(printed).isEqualTo(PASSWORD);
     }
 
-    /** Keeps the password, or prints the one that is kept. */
+    /** Stores the password, or prints the stored one. */
     public static void main(String[] arguments) throws IOException {
         KeychainPasswords keychain = new KeychainPasswords();
         if (arguments.length > 0) {

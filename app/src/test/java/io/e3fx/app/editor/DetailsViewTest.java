@@ -36,7 +36,7 @@ class DetailsViewTest {
     private final Background background = new Background(Runnable::run, new FxMailbox(kit.clock(), Runnable::run));
     private final EditorViewModel model = new EditorViewModel(keys, background, kit.clock());
 
-    /** As wide as the details are at first in the smallest window. */
+    /** Uses the initial width of the details pane in the smallest window. */
     @Start
     void start(Stage stage) {
         Texts texts = Texts.load().variant("v3");

@@ -8,13 +8,13 @@ import java.util.Optional;
 import javafx.beans.property.SimpleIntegerProperty;
 import javafx.beans.value.ObservableValue;
 
-/** Knows what it is told. */
+/** Reports only the changes that the test has recorded. */
 final class FakeOwnChanges implements OwnChanges {
 
     private final Map<Long, String> ways = new HashMap<>();
     private final SimpleIntegerProperty known = new SimpleIntegerProperty();
 
-    /** The change was made here this way. */
+    /** Records the event as this app's own change, with a description of how it was made. */
     void note(Event event, String way) {
         ways.put(event.node().modRevision(), way);
         known.set(known.get() + 1);

@@ -41,13 +41,13 @@ import org.testfx.framework.junit5.Start;
 import org.testfx.util.WaitForAsyncUtils;
 
 /**
- * The editor with a value of 1 MiB: opened, moved in, typed into, searched. The keys are in memory, so that what is
- * measured is the editor and not a member.
+ * Measures opening, navigating, editing and searching a 1 MiB value. The keys are in memory, so that only the editor is
+ * measured.
  */
 @ExtendWith(FxExtension.class)
 class ValueBenchmark {
 
-    /** Colours and checks come after a pause in typing, over several frames: half a second of them. */
+    /** Half a second of frames, to cover the highlighting and validation that follow a pause in typing. */
     private static final int AFTERWARDS = 30;
 
     private static final int SIZE = 1 << 20;

@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Exports of given entries. */
+/** Builds exports from given entries. */
 final class Exports {
 
     private Exports() {}

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** What a format can not have is told before anything is written. */
+/** Data that a format cannot represent is reported before anything is written. */
 class FormatFittingTest {
 
     private static final Bytes BYTES = Bytes.of(new byte[] {(byte) 0xff});

@@ -25,7 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Files as people, other programs and spreadsheets save them. */
+/** Importing files written by hand, by spreadsheets and by other programs. */
 class KeyFilesTest {
 
     private static final String TABLE = "key,value,ttl\ncity,Zürich,\nport,0123,60\n";
@@ -34,7 +34,7 @@ class KeyFilesTest {
         return KeyFiles.read(name, text.getBytes(StandardCharsets.UTF_8), '/');
     }
 
-    /** The facts begin with these. */
+    /** Asserts that the file is rejected with the given fault and leading message arguments. */
     private static void assertRefused(String name, byte[] bytes, Fault fault, Object... facts) {
         assertThatExceptionOfType(UnfitFileException.class)
                 .isThrownBy(() -> KeyFiles.read(name, bytes, '/'))

@@ -25,12 +25,12 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** What is written is read again as it was, whatever keys and values are; what can not go along is told. */
+/** Arbitrary keys and values survive export and import unchanged, or are reported as losses. */
 class RoundTripTest {
 
     private static final int RUNS = 400;
 
-    /** Each means something to one of the formats, a shell, a spreadsheet or an editor. */
+    /** Strings with a special meaning in one of the formats, a shell, a spreadsheet or an editor. */
     private static final List<String> AWKWARD = List.of(
             "",
             " ",

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.FieldSource;
 import org.snakeyaml.engine.v2.api.Load;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 
-/** Values as people keep them in etcd. */
+/** Tests format detection on values that are typical in etcd. */
 class FormatTest {
 
     private static final String PEM = """
@@ -125,7 +125,7 @@ class FormatTest {
         }
     }
 
-    /** As a program gets it; JSON is YAML here. */
+    /** Parses the value as an application would. JSON is parsed as YAML. */
     private static String loaded(String value) {
         LoadSettings settings =
                 LoadSettings.builder().setAllowDuplicateKeys(true).build();

@@ -36,7 +36,7 @@ class FormatsTest {
                 .isEqualTo("{a: 1, b: ['x', {c: d}], t: \"two\\nlines\\n\"}");
     }
 
-    /** The engine fails on it when it reads comments. */
+    /** The YAML parser fails on this input when it reads comments. */
     @Test
     void yamlWithCommentsInOddPlacesIsLeftAsItIs() {
         assertThat(Formats.pretty(Format.YAML, "a:\n  ? # odd\n    b\n  : c\n"))

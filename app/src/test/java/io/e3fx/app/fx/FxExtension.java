@@ -30,8 +30,8 @@ import org.testfx.util.NodeQueryUtils;
 import org.testfx.util.WaitForAsyncUtils;
 
 /**
- * A window for each test, and a robot that looks for nodes on the FX thread alone. A node computes its bounds when it is
- * asked for them; TestFX asks on the thread of the test, and now and then that breaks the layout (TestFX issue 813).
+ * Provides a window for each test, and a robot that looks up nodes only on the FX thread. Nodes compute their bounds
+ * lazily, and TestFX queries them on the test thread, which occasionally corrupts the layout (TestFX issue 813).
  */
 public final class FxExtension extends ApplicationExtension {
     /** Not shorter than the longest deadline of a test: a busy machine can take many seconds for the first frame. */
@@ -43,7 +43,7 @@ public final class FxExtension extends ApplicationExtension {
     /** Further than the pointer may move within a double click. */
     private static final int CLICK_DISTANCE = 12;
 
-    /** Input reaches the in-memory screen synchronously, so TestFX's pauses after each event are needed only on a display. */
+    /** Headless input is delivered synchronously, so TestFX's pauses after each event are needed only on a display. */
     private static final boolean IS_HEADLESS = "Headless".equals(System.getProperty("glass.platform"));
 
     private Runnable settle = FxExtension::flush;
@@ -87,8 +87,8 @@ public final class FxExtension extends ApplicationExtension {
     }
 
     /**
-     * The window is in the corner of the screen: JavaFX' screen in memory is 1,000 points high, and fails when something is
-     * painted below its edge, as a long menu may be.
+     * Places the window in the corner of the screen. JavaFX's headless screen is 1,000 pixels high, and fails if
+     * anything, such as a long menu, is painted below its edge.
      */
     @Override
     public void beforeEach(ExtensionContext context) throws Exception {
@@ -182,7 +182,7 @@ public final class FxExtension extends ApplicationExtension {
         return interact(() -> keys.reversed().forEach(new Robot()::keyRelease));
     }
 
-    /** Comes from the side, so that two clicks on one point never count as a double click, however fast the test runs. */
+    /** Moves the pointer in from the side, so that two quick clicks on one point never count as a double click. */
     private FxRobot click(PointQuery place, int count, MouseButton... buttons) {
         MouseButton[] pressed = buttons.length == 0 ? new MouseButton[] {MouseButton.PRIMARY} : buttons;
         BaseRobot mouse = robotContext().getBaseRobot();
@@ -203,7 +203,7 @@ public final class FxExtension extends ApplicationExtension {
         return onFx(() -> point(lookup(query).match(NodeQueryUtils.isVisible()).<Node>query()));
     }
 
-    /** The same place, looked for anew each time: a menu may move while the mouse is on its way. */
+    /** Recomputes the point on each query, because a menu may move while the mouse is moving towards it. */
     private static PointQuery found(PointQuery place) {
         return new PointQueryBase() {
             @Override

@@ -77,7 +77,7 @@ class ChildTableTest {
         assertThat(row.queryAccessibleAttribute(AccessibleAttribute.SELECTED)).isEqualTo(true);
     }
 
-    /** Neither as it is listed nor as a watch tells it. */
+    /** Covers both a listed directory and one reported by a watch. */
     @Test
     void aDirectoryWithoutARevisionShowsNone(FxRobot robot) {
         robot.interact(() -> table.show(Children.of(List.of(v3Directory("/d/a", 0), v3Directory("/d/b", 9)))));

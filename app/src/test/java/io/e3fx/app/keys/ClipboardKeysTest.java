@@ -13,7 +13,7 @@ import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Where keys and files may land. */
+/** Tests the drop targets of keys and files. */
 @ExtendWith(FxExtension.class)
 class ClipboardKeysTest {
 

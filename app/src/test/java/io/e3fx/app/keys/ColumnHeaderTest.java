@@ -136,7 +136,7 @@ class ColumnHeaderTest {
         WaitForAsyncUtils.waitForFxEvents();
     }
 
-    /** The place in the scene is all that counts. */
+    /** Only the event's scene coordinates matter. */
     private static MouseEvent mouse(EventType<MouseEvent> type, Point2D from, double distance) {
         return new MouseEvent(
                 type,

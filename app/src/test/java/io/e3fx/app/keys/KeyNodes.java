@@ -56,7 +56,7 @@ public final class KeyNodes {
         return LineId.of(Key.of(key));
     }
 
-    /** A line as tests name it. */
+    /** Formats a line ID for assertions. */
     static String text(LineId id) {
         return id.key() + (id.isRemark() ? "//remark" : "");
     }

@@ -41,8 +41,8 @@ import org.testfx.framework.junit5.Start;
 import org.testfx.util.WaitForAsyncUtils;
 
 /**
- * The key tree alone: a directory of 100,000 keys, one of 1,000,000, and 1,000 events each second in it. The listings are
- * made up as they are read, so that what is measured is the tree and not a member.
+ * Measures the key tree with directories of 100,000 and 1,000,000 keys, and with 1,000 events per second. Listings are
+ * generated on the fly, so that only the tree is measured.
  */
 @ExtendWith(FxExtension.class)
 class KeyTreeBenchmark {
@@ -96,7 +96,7 @@ class KeyTreeBenchmark {
         measure(robot, 1_000, 1_000);
     }
 
-    /** The v3 API tells no values of so many keys. */
+    /** Large v3 listings have no values. */
     @Test
     void tenOpenDirectoriesOf10000KeysOfTheV3ApiEach(FxRobot robot) throws Exception {
         keys.hasValues = false;
@@ -191,7 +191,7 @@ class KeyTreeBenchmark {
         return moving;
     }
 
-    /** As many as can be chosen; what is chosen is asked for at once, as the menu does. */
+    /** Selects as many keys as possible and immediately queries the selection, as the menu does. */
     private Stalls choosing(FxRobot robot) {
         StallMeter meter = StallMeter.start();
         robot.push(KeyCode.SHORTCUT, KeyCode.A);
@@ -209,7 +209,7 @@ class KeyTreeBenchmark {
         assertThat(List.of(measured)).allMatch(stalls -> stalls.longest().toMillis() < GOAL_MILLIS);
     }
 
-    /** Nine of ten events change a key, the others make one or take one away. */
+    /** Nine in ten events update a key; the rest create or delete one. */
     private void storm(String directory, int count) {
         FxBatch<WatchUpdate> updates = FxBatch.calm(mailbox, model::accept);
         long began = System.nanoTime();
@@ -248,7 +248,7 @@ class KeyTreeBenchmark {
         }
     }
 
-    /** One directory of so many keys, or many of them. */
+    /** Generates one or more directories of {@code count} keys each. */
     private static final class MadeUp implements KeyAccess {
         private volatile int count;
         private volatile int directories;
@@ -294,7 +294,6 @@ class KeyTreeBenchmark {
         }
     }
 
-    /** Nothing is done in the table. */
     private static final class NoActions implements DirectoryView.Actions {
         @Override
         public void open(Key path) {}

@@ -392,7 +392,7 @@ class KeyTreeViewModelTest {
                 .count();
     }
 
-    /** Reads at once, but its responses arrive when they are run. */
+    /** Returns a model that reads immediately, but queues the responses for the test to deliver. */
     private KeyTreeViewModel slowModel(Deque<Runnable> responses) {
         return new KeyTreeViewModel(
                 keys, new Background(Runnable::run, new FxMailbox(kit.clock(), responses::add)), Object::toString);

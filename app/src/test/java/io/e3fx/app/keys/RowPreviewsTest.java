@@ -27,7 +27,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The requests that visible rows cost. */
+/** Tests the requests that are sent for visible rows. */
 class RowPreviewsTest {
 
     private static final int SCREEN = 40;

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.testfx.api.FxRobot;
 import org.testfx.framework.junit5.Start;
 
-/** When files are prepared for dragged keys. The drag itself needs a display. */
+/** Tests when files are prepared for dragged keys. The drag itself needs a display. */
 @ExtendWith(FxExtension.class)
 class TreeDragTest implements TreeDrops {
 
@@ -99,7 +99,7 @@ class TreeDragTest implements TreeDrops {
         assertThat(prepared).hasSize(1);
     }
 
-    /** On the second line, the first key. */
+    /** Presses the mouse on the first key, which is the second line. */
     private void press(FxRobot robot) {
         Point2D root = FxExtension.onFx(() -> view.localToScreen(0, 0));
         Point2D place = IntStream.range(0, 40)

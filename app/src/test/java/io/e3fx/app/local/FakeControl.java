@@ -20,13 +20,13 @@ public final class FakeControl implements ClusterControl {
     /** Nothing listens there. */
     public static final List<Endpoint> ENDPOINTS = List.of(Endpoint.parse("http://127.0.0.1:1"));
 
-    /** Why it does not start. */
+    /** If present, starting fails with this message. */
     public volatile Optional<String> failure = Optional.empty();
 
-    /** Members that were left running. */
+    /** Whether there are running members to adopt. */
     volatile boolean isLeftRunning;
 
-    /** Why the mark cannot be written. */
+    /** If present, changing the keep-running setting fails with this message. */
     volatile Optional<String> problem = Optional.empty();
 
     volatile Staying staying = Staying.ENDS_WITH_APP;

@@ -26,7 +26,7 @@ class MemberMenuTest {
 
     private MemberMenu menu;
 
-    /** On its own stage, which is as small as the button: the shared one keeps the size that an earlier test gave it. */
+    /** Uses a separate stage the size of the button, because the shared stage keeps its size from earlier tests. */
     @Start
     void start(Stage shared) {
         Stage stage = new Stage();

@@ -37,7 +37,7 @@ class MembersViewTest {
 
     @Start
     void start(Stage shared) {
-        // A size that is given to the shared one stays for the tests behind.
+        // Resizing the shared stage would affect later tests.
         stage = new Stage();
         view = new MembersView(model, opened::incrementAndGet, Texts.load(), () -> now);
         model.accept(List.of(new ClusterView(
@@ -80,7 +80,7 @@ class MembersViewTest {
         assertThat(shows(robot, "Down 1 min 15 s")).isTrue();
     }
 
-    /** The toolkit looks up all styles of a card when its classes are touched, and members are asked twice a second. */
+    /** JavaFX restyles a card whenever its style classes are modified, and members are polled twice a second. */
     @Test
     void whatStaysAsItIsGetsNoNewStyles(FxRobot robot) {
         AtomicInteger changes = new AtomicInteger();

@@ -57,7 +57,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Operations on a real member, through both APIs; tests without a parameter are about what only v2 has. */
+/** Operations on a real member, through both APIs. Tests without a parameter cover v2-only features. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 abstract class OperationsIT {
 

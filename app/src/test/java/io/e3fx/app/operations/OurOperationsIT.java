@@ -4,7 +4,6 @@ import io.e3fx.app.OneMember;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** On a member of ours. */
 class OurOperationsIT extends OperationsIT {
 
     @Override

@@ -6,7 +6,6 @@ import io.e3fx.app.OneMember;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** On the real etcd. */
 class RealEtcdOperationsIT extends OperationsIT {
 
     @Override

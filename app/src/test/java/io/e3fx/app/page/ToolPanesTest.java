@@ -26,7 +26,7 @@ class ToolPanesTest {
     private BorderPane page;
     private ToolPanes panes;
 
-    /** On a stage of its own: a size that is given to the shared one stays for the tests behind. */
+    /** Uses a separate stage, because resizing the shared one would affect later tests. */
     @Start
     void start(Stage shared) {
         panes = new ToolPanes(new StackPane(), 0.55, Texts.load());
@@ -59,7 +59,7 @@ class ToolPanesTest {
         robot.interact(() -> panes.open("test"));
         double height = height();
         for (int i = 0; i < 3; i++) {
-            // The main area has room for the small one alone.
+            // The main area has enough spare height only for the small banner.
             showRemark(robot, 10);
             assertThat(height()).isCloseTo(height, within(1.0));
             showRemark(robot, 90);

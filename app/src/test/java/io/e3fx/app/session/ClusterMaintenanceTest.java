@@ -175,7 +175,7 @@ class ClusterMaintenanceTest {
         return new ClusterView(List.of(members), Optional.empty());
     }
 
-    /** Somebody ends the work after so many steps. */
+    /** Returns a monitor that cancels after the given number of steps. */
     private static Monitor endedAfter(int steps) {
         return new Monitor() {
             private int count;

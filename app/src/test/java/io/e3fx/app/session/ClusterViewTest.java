@@ -10,7 +10,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** Who of the members is in touch with the leader. */
+/** Detecting isolated members, quorum and lag. */
 class ClusterViewTest {
 
     @Test

@@ -323,7 +323,7 @@ class ConnectionCheckTest {
         return trust;
     }
 
-    /** The JDK's keytool makes a certificate that vouches for itself. */
+    /** Creates a self-signed certificate with the JDK's keytool. */
     private KeyStore keyStore(String name, int startsInDays, int days) throws Exception {
         Path file = folder.resolve("keys.p12");
         Path keytool = Path.of(System.getProperty("java.home"), "bin", "keytool");

@@ -88,7 +88,7 @@ class EtcdKeysTest {
         return new ProblemTexts(Texts.load()::get).apply(((ReadResult.Failed) result).problem());
     }
 
-    /** What is made of this answer to a read. */
+    /** Reads a key from a server that sends the given response. */
     private static ReadResult read(String key, String answer) throws IOException {
         return ask(answer, keys -> keys.list(Key.of(key), KeyAccess.NOTHING));
     }

@@ -18,7 +18,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** Users and roles in memory that keep the contract of {@link AccountAccess}, asked by somebody who may do all. Thread-safe. */
+/** An in-memory {@link AccountAccess} for a caller with all permissions. Thread-safe. */
 public final class FakeAccounts implements AccountAccess {
 
     private static final Endpoint ENDPOINT =
@@ -28,7 +28,7 @@ public final class FakeAccounts implements AccountAccess {
     private final Map<String, List<Permission>> roles = new TreeMap<>();
     private boolean isOn;
 
-    /** What a session of this user makes of them. */
+    /** Returns these accounts as a session of the given user sees them. */
     public ClusterAccounts accounts(String user) {
         return new ClusterAccounts(this, this, Optional.of(user).filter(name -> !name.isEmpty()));
     }

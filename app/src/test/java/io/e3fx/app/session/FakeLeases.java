@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Leases in memory that keep the contract of {@link LeaseAccess}. None ends by itself. Thread-safe. */
+/** An in-memory {@link LeaseAccess} whose leases never expire automatically. Thread-safe. */
 public final class FakeLeases implements LeaseAccess {
 
     private static final Endpoint ENDPOINT =
@@ -27,12 +27,11 @@ public final class FakeLeases implements LeaseAccess {
     private int lostAnswers;
     private boolean isOld;
 
-    /** What a session makes of them. */
     public ClusterLeases leases() {
         return new ClusterLeases(this, this, Scheduler.SYSTEM);
     }
 
-    /** Puts a lease there that ends at this time. */
+    /** Adds a lease with the given expiration. */
     public synchronized void put(long id, Instant expiration, String... keys) {
         Duration granted = Duration.ofSeconds(60);
         leases.put(
@@ -45,17 +44,16 @@ public final class FakeLeases implements LeaseAccess {
                         Stream.of(keys).map(Key::of).toList()));
     }
 
-    /** Ends a lease. */
     public synchronized void remove(long id) {
         leases.remove(id);
     }
 
-    /** So many of the next questions are not answered. */
+    /** Makes the next {@code count} requests fail without a response. */
     public synchronized void loseAnswers(int count) {
         lostAnswers = count;
     }
 
-    /** From now on it is a member from before etcd 3.3. */
+    /** Simulates a member older than etcd 3.3, which cannot list leases. */
     public synchronized void beOld() {
         isOld = true;
     }

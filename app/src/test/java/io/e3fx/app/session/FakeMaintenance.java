@@ -23,19 +23,19 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 
-/** Members that note what they are told to do. Each is at a port of its own: etcd1 at 1. */
+/** Fake members that record maintenance requests. A member's port equals its number: etcd1 is at port 1. */
 public final class FakeMaintenance implements Maintenance, ClusterMaintenance.Quotas {
 
     /** The quota of each member. */
     public OptionalLong quotaBytes = OptionalLong.empty();
 
-    /** What was done, in order. */
+    /** The recorded operations, in order. */
     public final List<String> done = new ArrayList<>();
 
-    /** What the members complain of. */
+    /** The alarms that the members report. */
     public List<Alarm> alarms = List.of();
 
-    /** Whether the user may do nothing. */
+    /** Whether the user's requests are denied. */
     public boolean refuses;
 
     /** The cluster's revision; absent without quorum. */
@@ -47,15 +47,13 @@ public final class FakeMaintenance implements Maintenance, ClusterMaintenance.Qu
     /** The ports of the members that serve no linearizable read. */
     public Set<Integer> partitioned = Set.of();
 
-    /** Changes a snapshot on its way. */
+    /** Modifies a snapshot in transit. */
     public UnaryOperator<byte[]> transfer = bytes -> bytes;
 
-    /** The learner of this number. */
     public static MemberView learner(int number, MemberView.Standing standing) {
         return member(number, standing, 10, true);
     }
 
-    /** The member of this number. */
     public static MemberView member(int number, MemberView.Standing standing) {
         return member(number, standing, 10, false);
     }

@@ -105,7 +105,7 @@ public final class KitKeys extends RecordedKeys {
         IntStream.range(0, count).mapToObj(key).forEach(name -> putAll(Map.of(name, value)));
     }
 
-    /** In v3 with one revision. */
+    /** In v3, writes all entries in one revision. */
     public void putAll(Map<String, String> entries) {
         if (access.api() == ApiVersion.V2) {
             entries.forEach(this::put);

@@ -26,7 +26,7 @@ class MemberAddressesIT {
 
     private final BlockingQueue<ClusterView> views = new LinkedBlockingQueue<>();
 
-    /** What responds at the advertised URL has the same cluster and member ID, as a twin does. */
+    /** The server at the advertised URL has the same cluster and member ID, as a twin cluster does. */
     @Test
     @Timeout(120)
     void usesOnlyTheEnteredAddressAlsoWhileItIsDown(@TempDir Path folder) throws Exception {

@@ -101,7 +101,7 @@ class PastKeysTest {
                         .toList();
     }
 
-    /** Keys of which one is there. */
+    /** A keyspace with at most one key. */
     private final class OneKey implements KeyAccess {
         @Override
         public ReadResult list(Key directory, Listing listing) {

@@ -67,7 +67,7 @@ class ProblemTextsTest {
                 .isEqualTo(texts.get("problem.unreachable"));
     }
 
-    /** The client gives v3 errors of authentication the v2 code for it. */
+    /** The client maps v3 authentication errors to the corresponding v2 code. */
     private String sentence(String line) {
         OptionalInt code = OptionalInt.empty();
         if (Character.isDigit(line.charAt(0))) {

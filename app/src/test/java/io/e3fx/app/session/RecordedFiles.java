@@ -22,7 +22,7 @@ public final class RecordedFiles {
             Key.parse("\"/\\xff\\x00\"", '/'),
             Key.of("/\u2060\ud83d\udc80"));
 
-    /** Those in the settings; format 1 could not store the last two there. */
+    /** The keys in the settings, where format 1 could not store the last two. */
     public static final List<Key> KEYS_IN_SETTINGS = KEYS.subList(0, 6);
 
     private RecordedFiles() {}

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The watch loop on a member that tells what the test wants it to. */
+/** The watch loop against a member with scripted responses. */
 class WatchLoopTest {
 
     private final BlockingQueue<WatchUpdate> updates = new LinkedBlockingQueue<>();

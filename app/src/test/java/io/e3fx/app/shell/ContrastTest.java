@@ -16,7 +16,7 @@ import javafx.scene.paint.Color;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Every pair of a text's colour and its ground that the style sheet makes. */
+/** Checks every combination of text and background colour in the style sheets. */
 class ContrastTest {
 
     private static final double LEAST = 4.5;

@@ -45,7 +45,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.testfx.api.FxRobot;
 import org.testfx.framework.junit5.Start;
 
-/** The window as it is on a small screen. */
+/** The main window on a small screen. */
 @ExtendWith(FxExtension.class)
 class MainWindowTest {
 
@@ -69,7 +69,7 @@ class MainWindowTest {
     private SettingsStore memory;
     private MainWindow window;
 
-    /** On a stage of its own: a size that is given to the shared one stays for the tests behind. */
+    /** Uses a separate stage, because resizing the shared one would affect later tests. */
     @Start
     void start(Stage shared) {
         Stage stage = new Stage();
@@ -256,7 +256,7 @@ class MainWindowTest {
         assertThat(FxExtension.onFx(condition)).isTrue();
     }
 
-    /** What JavaFX would print on the terminal. */
+    /** Collects the warnings that JavaFX logs. */
     private static final class Warnings extends Handler {
         private final List<String> told = new CopyOnWriteArrayList<>();
 

@@ -53,7 +53,7 @@ class PaletteEntryTest {
                 .toList();
     }
 
-    /** With items that have no text, as the lines between groups. */
+    /** Builds a menu that also has items without text, like separators. */
     private static Menu menu(String name, String... titles) {
         Menu menu = new Menu(name);
         for (String title : titles) {

@@ -222,7 +222,7 @@ class SettingsFileTest {
                 .isEqualTo(OpenTabs.none());
     }
 
-    /** Written by the version before connections were kept. */
+    /** The file is from a version that did not save connections yet. */
     @Test
     void settingsOfAnEarlierVersionOpenWholeAndWhatIsNotKnownIsPassedOver() throws IOException {
         Files.writeString(folder.resolve("settings.json"), """

@@ -51,7 +51,7 @@ import org.testfx.framework.junit5.Start;
 @ExtendWith(FxExtension.class)
 class WorkspaceTest {
 
-    /** Nothing listens there; the page is complete all the same. */
+    /** Nothing listens on this port; the page is fully built anyway. */
     private static final List<Endpoint> NOBODY = Endpoint.parseList("http://127.0.0.1:1");
 
     @TempDir
@@ -64,7 +64,7 @@ class WorkspaceTest {
     private Workspace workspace;
     private Theme theme;
 
-    /** On a stage of its own: a size that is given to the shared one stays for the tests behind. */
+    /** Uses a separate stage, because resizing the shared one would affect later tests. */
     @Start
     void start(Stage shared) {
         Stage stage = new Stage();
@@ -123,7 +123,7 @@ class WorkspaceTest {
 
     @Test
     void theKeyOfTheToolsLeadsIntoTheLastPaneAndOutAgain(FxRobot robot) throws Exception {
-        // Nobody answers; the banner that says so takes its room before the rest is measured.
+        // The connection fails. Wait for its banner, which changes the layout, before measuring.
         expect(() -> workspace.lookup(".banner").isVisible());
         Drawer tools = panes().drawer();
         ToggleButton inside = new ToggleButton("inside");

@@ -7,7 +7,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class TileTest {
-    /** The example of the paper. */
+    /** The example from the "Squarified Treemaps" paper. */
     @Test
     void tilesHaveTheAreaOfTheirWeightAndAreNearlySquare() {
         long[] weights = {6, 6, 4, 3, 2, 2, 1};

@@ -236,7 +236,7 @@ class RequestTextTest {
         return V3.of(write).orElseThrow();
     }
 
-    /** A shell takes the line apart into the very words, whatever is in them. */
+    /** A shell must split the command into exactly the original arguments, whatever they contain. */
     @ParameterizedTest
     @ValueSource(
             strings = {

@@ -44,7 +44,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Lines for requests of the v3 API do in a shell what they say, on members of ours and of the real etcd. */
+/** Runs the generated v3 commands in a shell, against our members and real etcd. */
 @Tag("long")
 class V3LinesIT {
 
@@ -218,7 +218,7 @@ class V3LinesIT {
         try (OutputStream in = sh.getOutputStream()) {
             in.write((PASSWORD + "\n").getBytes(StandardCharsets.UTF_8));
         } catch (IOException _) {
-            // It asks for none.
+            // The command did not prompt for a password.
         }
         String out = new String(sh.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         var _ = sh.waitFor();

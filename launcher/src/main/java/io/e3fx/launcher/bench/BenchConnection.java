@@ -10,9 +10,9 @@ import java.nio.channels.ClosedByInterruptException;
 import java.nio.channels.SocketChannel;
 import java.nio.channels.UnresolvedAddressException;
 
-/** One kept connection to a member that never waits. Confined to the thread that asks. */
+/** A persistent, non-blocking connection to a member. Confined to the thread that sends the requests. */
 abstract class BenchConnection implements AutoCloseable {
-    /** Four of HTTP/2's frames, or an answer of v2 to one key. */
+    /** Large enough for four HTTP/2 frames, or for a v2 response with one key. */
     private static final int BUFFER_BYTES = 64 << 10;
 
     final Endpoint member;
@@ -34,18 +34,18 @@ abstract class BenchConnection implements AutoCloseable {
         }
     }
 
-    /** Sends one question, which a {@link MeasuredCluster} has made for this kind of connection. */
+    /** Sends one request, which a {@link MeasuredCluster} has encoded for this type of connection. */
     abstract void ask(byte[] question) throws IOException;
 
     /**
-     * Takes from the buffer what is there as a whole.
+     * Consumes the complete frames or responses in the buffer.
      *
-     * @return how many answers ended with it
-     * @throws IOException when a question was refused
+     * @return the number of responses completed
+     * @throws IOException if a request was rejected
      */
     abstract int take(ByteBuffer received) throws IOException;
 
-    /** Reads what has come, and returns how many answers ended with it. */
+    /** Reads the available bytes and returns the number of responses that they completed. */
     final int receive() throws IOException {
         int answers = 0;
         do {
@@ -65,7 +65,7 @@ abstract class BenchConnection implements AutoCloseable {
         } while (true);
     }
 
-    /** Questions are short, so the system takes them at once. */
+    /** Writes all bytes. Requests are small, so the socket buffer accepts them immediately. */
     final void send(ByteBuffer bytes) throws IOException {
         while (bytes.hasRemaining()) {
             channel.write(bytes);

@@ -5,15 +5,15 @@ import java.util.List;
 import java.util.function.ToDoubleFunction;
 
 /**
- * How quickly questions were answered. Immutable.
+ * The throughput and latency of a benchmark run.
  *
- * @param perSecond answers
- * @param p50Micros half of the answers took no longer
- * @param p99Micros 99 of 100 took no longer
+ * @param perSecond responses per second
+ * @param p50Micros the median latency
+ * @param p99Micros the 99th percentile of the latency
  */
 public record BenchResult(double perSecond, double p50Micros, double p99Micros) {
 
-    /** The figures of the times of all answers; there is at least one. */
+    /** Computes the percentiles of the given latencies, which must not be empty. */
     static BenchResult of(double perSecond, int[] micros) {
         int[] sorted = micros.clone();
         Arrays.sort(sorted);

@@ -15,8 +15,8 @@ import java.util.random.RandomGenerator;
 import java.util.random.RandomGeneratorFactory;
 
 /**
- * Asks a member on some connections, the next question on each as soon as the last one was answered. Confined to one thread,
- * which is all that it uses.
+ * A closed-loop load generator: each connection sends its next request as soon as the previous one completes. Runs
+ * entirely on the calling thread, and is not thread-safe.
  */
 public final class Generator implements AutoCloseable {
     private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(30);
@@ -30,7 +30,7 @@ public final class Generator implements AutoCloseable {
     private List<byte[]> questions;
     private int eventsOfOne = 1;
 
-    /** One question at a time, which has been answered when so many answers have come, on this or other connections. */
+    /** Sends one request at a time. A request completes after a fixed number of responses, on any connections. */
     private static final class Asker {
         private final BenchConnection connection;
         private final int answersOfOne;
@@ -49,15 +49,14 @@ public final class Generator implements AutoCloseable {
         }
     }
 
-    /** A connection, and whose question is answered on it. */
+    /** A connection, and the sender whose responses arrive on it. */
     private record Line(BenchConnection connection, Asker asker) {}
 
-    /** Opens a connection. */
     interface Opening {
         BenchConnection open() throws IOException;
     }
 
-    /** Connects, and will ask these questions, each of which has one answer. */
+    /** Opens the connections. Each request must produce exactly one response. */
     Generator(List<byte[]> questions, int connections, Opening opening) throws IOException {
         this.questions = questions;
         try {
@@ -74,9 +73,10 @@ public final class Generator implements AutoCloseable {
     }
 
     /**
-     * Asks these questions from now on, one at a time on a connection of its own; the other connections wait for events.
+     * Switches to sending {@code writes} one at a time on the given connection, while the existing connections receive
+     * watch events.
      *
-     * @param told how many answers come on the others for each question
+     * @param told the total number of events that each write produces on the existing connections
      */
     void listen(BenchConnection asking, List<byte[]> writes, int told) throws IOException {
         Asker asker = new Asker(asking, 1 + told);
@@ -96,9 +96,9 @@ public final class Generator implements AutoCloseable {
     }
 
     /**
-     * Asks for this time, any of the questions each time.
+     * Sends randomly selected requests for the given duration.
      *
-     * @throws IOException when a question was refused, or not answered for long
+     * @throws IOException if a request is rejected or times out
      */
     public BenchResult ask(Duration time) throws IOException, InterruptedException {
         long end = System.nanoTime() + time.toNanos();
@@ -107,7 +107,7 @@ public final class Generator implements AutoCloseable {
                 : Optional.empty());
     }
 
-    /** Asks each question once, in their order. */
+    /** Sends each request once, in order. */
     public BenchResult askAll() throws IOException, InterruptedException {
         Iterator<byte[]> all = questions.iterator();
         return ask(() -> all.hasNext() ? Optional.of(all.next()) : Optional.empty());
@@ -127,7 +127,7 @@ public final class Generator implements AutoCloseable {
         return BenchResult.of(count * eventsOfOne / seconds, Arrays.copyOf(micros, count));
     }
 
-    /** Takes what has come, and returns how many connections have nothing to ask any more. */
+    /** Processes the available responses and returns the number of senders that ran out of requests. */
     private int answered(Supplier<Optional<byte[]>> source) throws IOException, InterruptedException {
         if (selector.select(TimeUnit.NANOSECONDS.toMillis(PATIENCE_NANOS)) == 0) {
             if (Thread.interrupted()) {
@@ -149,7 +149,7 @@ public final class Generator implements AutoCloseable {
         return ended;
     }
 
-    /** Returns how many questions were asked: one or none. */
+    /** Returns the number of requests sent: 0 or 1. */
     private static int askNext(Asker asker, Supplier<Optional<byte[]>> source) throws IOException {
         Optional<byte[]> question = source.get();
         if (question.isEmpty()) {

@@ -4,28 +4,28 @@ import io.e3fx.launcher.client.ApiVersion;
 import java.util.List;
 import java.util.Locale;
 
-/** A load: a question that a cluster gets over and over. */
+/** A benchmark workload: one type of request, sent repeatedly. */
 public enum Load {
     /** Writes of 64 bytes over 10,000 keys, through the leader. */
     PUT,
-    /** The same through a follower. */
+    /** The preceding workload, sent to a follower. */
     PUT_FOLLOWER,
-    /** Reads of one key, from what the leader has. */
+    /** Serializable reads of one key, from the leader. */
     GET,
-    /** Reads of one key that see every write which ended before, through the leader. */
+    /** Linearizable reads of one key, through the leader. */
     QUORUM_GET,
-    /** The same through a follower. */
+    /** The preceding workload, sent to a follower. */
     QUORUM_GET_FOLLOWER,
-    /** Transactions of one comparison and one write; v3 alone, as those below. */
+    /** Transactions with one comparison and one write. This and the following workloads require the v3 API. */
     TXN,
-    /** A thousand watchers told of each write to one key; an event told to one of them counts as one. */
+    /** Writes to a key that has 1,000 watchers. Each delivered event counts as one operation. */
     WATCH,
-    /** Ten thousand leases, kept alive one after the other. */
+    /** Keep-alive requests for 10,000 leases. */
     LEASE,
     /** Reads of a hundred thousand keys at once. */
     RANGE;
 
-    /** The usual numbers of connections. */
+    /** Returns the default connection counts for this workload. */
     public List<Integer> usualConnections() {
         return switch (this) {
             case PUT -> List.of(1, 64);
@@ -35,7 +35,6 @@ public enum Load {
         };
     }
 
-    /** Whether it exists in this API. */
     public boolean isIn(ApiVersion api) {
         return api == ApiVersion.V3 || compareTo(TXN) < 0;
     }
@@ -44,7 +43,7 @@ public enum Load {
         return this == PUT_FOLLOWER || this == QUORUM_GET_FOLLOWER;
     }
 
-    /** Its name on the command line, such as {@code put-follower}. */
+    /** Returns the name used on the command line, such as {@code put-follower}. */
     @Override
     public String toString() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');

@@ -12,7 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** A cluster whose leader and followers were found among its endpoints. All keys of the loads are below one prefix. */
+/** A cluster under benchmark, with a known leader and an optional follower. All workloads share one key prefix. */
 public abstract sealed class MeasuredCluster permits MeasuredV2, MeasuredV3 {
 
     /** The prefix of all written keys. */
@@ -30,10 +30,10 @@ public abstract sealed class MeasuredCluster permits MeasuredV2, MeasuredV3 {
     }
 
     /**
-     * Asks each endpoint for its part in the cluster.
+     * Queries each endpoint for its Raft role.
      *
-     * @throws EtcdException when one does not answer
-     * @throws IOException when none leads
+     * @throws EtcdException if an endpoint does not respond
+     * @throws IOException if no endpoint is the leader
      */
     public static MeasuredCluster find(ApiVersion api, List<Endpoint> endpoints)
             throws EtcdException, IOException, InterruptedException {
@@ -60,12 +60,11 @@ public abstract sealed class MeasuredCluster permits MeasuredV2, MeasuredV3 {
         };
     }
 
-    /** The member that leads. */
     public final Endpoint leader() {
         return leader;
     }
 
-    /** Whether there is a member for this load. */
+    /** Returns false if the workload needs a follower and there is none. */
     public final boolean has(Load load) {
         return !load.asksFollower() || follower.isPresent();
     }
@@ -74,9 +73,9 @@ public abstract sealed class MeasuredCluster permits MeasuredV2, MeasuredV3 {
         return load.asksFollower() ? follower.orElseThrow() : leader;
     }
 
-    /** Writes what the load needs, and connects. */
+    /** Writes the data that the workload needs, and opens the connections. */
     public abstract Generator prepare(Load load, int connections) throws IOException, InterruptedException;
 
-    /** Removes all that was written. */
+    /** Deletes all data that the benchmark wrote. */
     public abstract void clean() throws IOException, InterruptedException;
 }

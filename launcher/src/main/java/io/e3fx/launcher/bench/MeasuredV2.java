@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
-/** A cluster asked by the v2 API. */
+/** Benchmarks a cluster through the v2 API. */
 final class MeasuredV2 extends MeasuredCluster {
 
     MeasuredV2(Endpoint leader, Optional<Endpoint> follower) {
@@ -46,7 +46,7 @@ final class MeasuredV2 extends MeasuredCluster {
         return new Generator(questions, connections, () -> new V2Connection(member));
     }
 
-    /** A write of each key. */
+    /** Returns one PUT request per key. */
     static List<byte[]> puts(Endpoint member) {
         return IntStream.range(0, KEYS)
                 .mapToObj(i -> request(member, "PUT", Integer.toString(i), "value=" + VALUE))

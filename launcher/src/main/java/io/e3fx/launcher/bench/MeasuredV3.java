@@ -24,7 +24,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 
-/** A cluster asked by the v3 API. */
+/** Benchmarks a cluster through the v3 API. */
 final class MeasuredV3 extends MeasuredCluster {
     private static final int WATCHERS = 1000;
     private static final int LEASES = 10_000;
@@ -33,12 +33,12 @@ final class MeasuredV3 extends MeasuredCluster {
     private static final int PUTS_OF_TXN = 100;
     private static final int KEYS_OF_DELETE = 1000;
 
-    /** etcd saves what it has written after a tenth of a second. */
+    /** Longer than the 100 ms after which etcd commits a backend batch. */
     private static final int BATCH_MILLIS = 150;
 
     private static final int SETUP_CONNECTIONS = 16;
 
-    /** The first key behind all those below the prefix. */
+    /** The exclusive end of the prefix's key range. */
     private static final ByteString END = text(PREFIX.replaceAll("/$", "0"));
 
     private static final String RANGE = "etcdserverpb.KV/Range";
@@ -48,7 +48,7 @@ final class MeasuredV3 extends MeasuredCluster {
     private static final String GRANT = "etcdserverpb.Lease/LeaseGrant";
     private static final String REVOKE = "etcdserverpb.Lease/LeaseRevoke";
 
-    /** The first lease ID of this run, so that its leases meet no others. */
+    /** The first lease ID of this run; random, to avoid collisions with existing leases. */
     private final long firstLease = ThreadLocalRandom.current().nextLong(1L << 40, 1L << 60);
 
     private int leases;
@@ -90,7 +90,7 @@ final class MeasuredV3 extends MeasuredCluster {
         return new Generator(renewals, connections, () -> stream(member, "etcdserverpb.Lease/LeaseKeepAlive"));
     }
 
-    /** Puts of so many keys through the JSON gateway, on one connection. */
+    /** Returns a generator that puts {@code count} keys through the JSON gateway, on one connection. */
     static Generator gatewayPuts(Endpoint member, int count) throws IOException {
         Base64.Encoder base64 = Base64.getEncoder();
         String value = base64.encodeToString(text(VALUE).toByteArray());
@@ -104,7 +104,7 @@ final class MeasuredV3 extends MeasuredCluster {
         return new Generator(requests, 1, () -> new V2Connection(member));
     }
 
-    /** Reads of one key; a read with a quorum is answered when the member is in step with the others. */
+    /** Returns a generator that reads one key. A linearizable read waits until the member has caught up. */
     static Generator reads(Load load, Endpoint member, int connections) throws IOException {
         RangeRequest read = RangeRequest.newBuilder()
                 .setKey(key(0))
@@ -125,7 +125,7 @@ final class MeasuredV3 extends MeasuredCluster {
         return generator;
     }
 
-    /** A thousand keys at a time, so that others need not wait long. */
+    /** Deletes the keys in batches of 1,000, so that other clients are not blocked for long. */
     @Override
     public void clean() throws IOException, InterruptedException {
         if (leases > 0) {
@@ -143,8 +143,8 @@ final class MeasuredV3 extends MeasuredCluster {
     }
 
     /**
-     * For each read etcd 3.4 copies as much memory as the largest batch of writes took, until it has saved batches without any
-     * key: it would answer some hundred reads a second from now on.
+     * Forces a few backend commits that contain no keys. Until then, etcd 3.4 copies a buffer as large as its largest
+     * write batch on every read, which limits it to a few hundred reads per second.
      */
     private void forgetLargeWrites() throws IOException, InterruptedException {
         for (int i = 0; i < 3; i++) {
@@ -161,7 +161,7 @@ final class MeasuredV3 extends MeasuredCluster {
         }
     }
 
-    /** Asks a member by calls of one kind. */
+    /** Returns a generator that makes unary calls to one gRPC method. */
     static Generator calls(Endpoint member, String method, int connections, List<byte[]> questions) throws IOException {
         return new Generator(questions, connections, () -> new V3Connection(member, method, Calls.ONE_EACH));
     }
@@ -176,7 +176,7 @@ final class MeasuredV3 extends MeasuredCluster {
                 .toList();
     }
 
-    /** A write of each of so many keys. */
+    /** Returns one put request for each of {@code count} keys. */
     static List<byte[]> puts(int count) {
         return messages(count, i -> put(key(i)));
     }
@@ -193,7 +193,9 @@ final class MeasuredV3 extends MeasuredCluster {
         return PutRequest.newBuilder().setKey(key).setValue(text(VALUE)).build();
     }
 
-    /** A transaction as Kubernetes writes: the key must be unchanged, which always holds here, or else it is read. */
+    /**
+     * Returns a Kubernetes-style update: compare the mod revision, then put, else read. The comparison always succeeds.
+     */
     private static TxnRequest transaction(int number) {
         return TxnRequest.newBuilder()
                 .addCompare(Compare.newBuilder()
@@ -216,7 +218,7 @@ final class MeasuredV3 extends MeasuredCluster {
         return all.build();
     }
 
-    /** One of those that are read at once. */
+    /** Returns a key of the range workload. */
     private static ByteString manyKey(int number) {
         return text(PREFIX + "range/" + (KEYS_OF_RANGE + number));
     }

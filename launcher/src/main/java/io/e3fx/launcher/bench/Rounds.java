@@ -6,10 +6,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * How long a load is measured. Immutable.
+ * The number and length of the rounds in which a workload is measured.
  *
- * @param count how many rounds; one more comes first and does not count, for members and connections are slow at first
- * @param time of a round, for each cluster
+ * @param count the number of measured rounds; an additional warm-up round runs first
+ * @param time the duration of one round on one cluster
  */
 public record Rounds(int count, Duration time) {
 

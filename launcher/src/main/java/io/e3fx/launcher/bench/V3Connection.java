@@ -12,12 +12,12 @@ import org.eclipse.jetty.http2.hpack.HpackDecoder;
 import org.eclipse.jetty.http2.hpack.HpackException;
 
 /**
- * gRPC over HTTP/2 without TLS, with messages as questions. All go to one method: each as a call of its own, or all in one call
- * that is never ended. The member is told to remember no header, so that equal headers are equal bytes.
+ * A plaintext gRPC connection that sends pre-encoded messages to one method, as unary calls or on a single open-ended
+ * stream. The HPACK dynamic table is disabled, so equal headers always have the same encoding.
  */
 final class V3Connection extends BenchConnection {
 
-    /** How questions become calls. */
+    /** Whether each request is a separate call, or all requests share one stream. */
     enum Calls {
         ONE_EACH,
         ONE_FOR_ALL
@@ -31,12 +31,12 @@ final class V3Connection extends BenchConnection {
     private static final int GOAWAY = 7;
     private static final int WINDOW_UPDATE = 8;
 
-    /** The flag at the end of headers and data. */
+    /** The flag on the last HEADERS or DATA frame of a stream. */
     private static final int END_STREAM = 1;
 
     private static final int END_HEADERS = 4;
 
-    /** The flag of an answer to settings and pings. */
+    /** The flag that acknowledges a SETTINGS or PING frame. */
     private static final int ACK = 1;
 
     private static final int FRAME_BYTES = 9;
@@ -44,7 +44,7 @@ final class V3Connection extends BenchConnection {
     private static final int MOST_QUESTION_BYTES = 32 << 10;
     private static final int MOST_HEADER_BYTES = 8 << 10;
 
-    /** The member never waits for leave to send: half of the largest window is given anew when it is used up. */
+    /** The maximum flow-control window, replenished when half is used, so that the member never has to wait. */
     private static final int WINDOW = Integer.MAX_VALUE;
 
     private static final int FIRST_WINDOW = 65_535;
@@ -59,15 +59,15 @@ final class V3Connection extends BenchConnection {
     private int missingOfMessage;
     private byte[] goodTrailers = {};
 
-    /** Connects, for calls of a method such as {@code etcdserverpb.KV/Put}. */
+    /** Opens a connection for calls to one method, such as {@code etcdserverpb.KV/Put}. */
     V3Connection(Endpoint member, String method, Calls calls) throws IOException {
         super(member);
         this.calls = calls;
         this.headers = headers(member.authority(), "/" + method);
         out.put("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
         frame(3 * 6, SETTINGS, 0, 0);
-        out.putShort((short) 1).putInt(0); // The size of the table of headers.
-        out.putShort((short) 2).putInt(0); // Whether it may push.
+        out.putShort((short) 1).putInt(0); // SETTINGS_HEADER_TABLE_SIZE
+        out.putShort((short) 2).putInt(0); // SETTINGS_ENABLE_PUSH
         out.putShort((short) 4).putInt(WINDOW);
         widen(0, WINDOW - FIRST_WINDOW);
         flush();
@@ -110,7 +110,9 @@ final class V3Connection extends BenchConnection {
         return answers;
     }
 
-    /** Messages are passed over; those of one call for all are counted. */
+    /**
+     * Skips a DATA frame. Returns the number of messages that it completes on a streaming call, or 0 on a unary call.
+     */
     private int takeData(ByteBuffer received, int end) throws IOException {
         used += end - received.position();
         if (used > WINDOW / 2) {
@@ -194,7 +196,7 @@ final class V3Connection extends BenchConnection {
         out.clear();
     }
 
-    /** The headers, as HPACK writes them without its table; the numbers are those of its fixed table. */
+    /** Encodes the request headers as HPACK without a dynamic table. The numbers are indexes into the static table. */
     private static byte[] headers(String authority, String path) {
         ByteArrayOutputStream block = new ByteArrayOutputStream();
         block.write(0x83); // :method: POST

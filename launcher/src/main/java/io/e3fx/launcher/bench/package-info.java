@@ -1,6 +1,6 @@
 /**
- * Loads for any cluster, by either API, and how quickly it answers them. One thread asks on all connections and does as little as
- * can be for each question, for it often shares the processors with the members.
+ * Benchmarks of any cluster through the v2 or v3 API. One thread drives all connections and does minimal work per
+ * request, because it often shares the CPUs with the members.
  */
 @NullMarked
 package io.e3fx.launcher.bench;

@@ -31,7 +31,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** {@code e3fx bench}: how quick a cluster is, or two beside each other. */
+/** {@code e3fx bench}: benchmarks a cluster, or compares two clusters. */
 @Command(
         name = "bench",
         description = {
@@ -121,10 +121,10 @@ final class BenchCommand implements Callable<Integer> {
         this.place = place;
     }
 
-    /** One line of the result: the figures of each cluster. */
+    /** One row of the report, with a result for each cluster. */
     private record Measured(Load load, int connections, List<BenchResult> clusters) {
 
-        /** How many times as quick the first one is. */
+        /** Returns the throughput of the first cluster divided by that of the second. */
         Optional<Double> ratio() {
             return clusters.size() < 2
                     ? Optional.empty()
@@ -150,7 +150,7 @@ final class BenchCommand implements Callable<Integer> {
                 measure(clusters, plan, wanted);
                 return ExitCode.OK;
             } catch (InterruptedException | ClosedByInterruptException _) {
-                return ExitCode.FAILED; // Nobody sees it: a signal ends the process.
+                return ExitCode.FAILED; // Unused: the signal determines the exit status.
             } finally {
                 var _ = Thread.interrupted();
                 for (MeasuredCluster cluster : clusters) {
@@ -206,7 +206,7 @@ final class BenchCommand implements Callable<Integer> {
         return seen.layout().endpoints();
     }
 
-    /** Asks before it loads a cluster on other machines, on which people may depend. */
+    /** Prompts before putting load on a remote cluster, which may be in production use. */
     private void confirm(List<Endpoint> members) throws CommandFailure, IOException {
         if (yes || members.stream().allMatch(BenchCommand::isHere)) {
             return;
@@ -242,7 +242,7 @@ final class BenchCommand implements Callable<Integer> {
         return api == 2 ? ApiVersion.V2 : ApiVersion.V3;
     }
 
-    /** The loads to be measured, without figures yet. */
+    /** Returns the rows to measure, with empty results. */
     private List<Measured> plan(List<MeasuredCluster> clusters) {
         List<Load> chosen = List.of(loads);
         for (Load load : chosen) {

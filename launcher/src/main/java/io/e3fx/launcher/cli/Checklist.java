@@ -9,10 +9,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.SequencedMap;
 
-/** How far the start of a cluster is: a line for each member and one for the leader. Confined to its owner's lock. */
+/** The startup progress of a cluster: one line per member and one for the leader election. Not thread-safe. */
 final class Checklist {
 
-    /** How far one thing is. */
     private enum Step {
         WAITING("·", AnsiColours.Tone.FAINT),
         UNDER_WAY("…", AnsiColours.Tone.WARNING),
@@ -28,14 +27,13 @@ final class Checklist {
         }
     }
 
-    /** A line of the list. */
     private record Item(Step step, String text) {}
 
     private final SequencedMap<String, Item> items = new LinkedHashMap<>();
     private final List<String> notes = new ArrayList<>();
     private Item leader = new Item(Step.WAITING, "leader election");
 
-    /** Takes the members in, which nothing has happened to. */
+    /** Adds a waiting line for each member that is not listed yet. */
     void begin(ClusterLayout layout) {
         for (MemberLayout member : layout.members()) {
             items.putIfAbsent(member.name(), new Item(Step.WAITING, member.name()));
@@ -70,7 +68,6 @@ final class Checklist {
         }
     }
 
-    /** The lines of this moment. */
     List<String> lines(AnsiColours colours) {
         List<String> lines = new ArrayList<>();
         notes.forEach(note -> lines.add("  " + colours.paint(AnsiColours.Tone.WARNING, "!") + " " + note));

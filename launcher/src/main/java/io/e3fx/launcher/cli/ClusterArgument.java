@@ -7,7 +7,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** The cluster of a command that is about one cluster as a whole. */
+/** The cluster name of a command that acts on a whole cluster, given as an argument or with {@code --cluster}. */
 final class ClusterArgument {
 
     @Parameters(
@@ -26,9 +26,9 @@ final class ClusterArgument {
     private CommandSpec command = CommandSpec.create();
 
     /**
-     * The given name of the cluster.
+     * Returns the cluster name, if one was given.
      *
-     * @throws ParameterException when there are two different names
+     * @throws ParameterException if the argument and the option differ
      */
     Optional<String> name() {
         if (argument.isPresent() && option.isPresent() && !argument.equals(option)) {

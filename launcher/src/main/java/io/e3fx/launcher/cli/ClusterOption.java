@@ -3,7 +3,7 @@ package io.e3fx.launcher.cli;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 
-/** The cluster of a command whose arguments are members. */
+/** The {@code --cluster} option, for commands whose positional arguments are member names. */
 final class ClusterOption {
 
     @Option(

@@ -12,16 +12,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/**
- * The surroundings of a command. Immutable.
- *
- * @param console where it reads and prints
- * @param environment the process's variables
- * @param home the folder of the clusters
- */
+/** The console, environment variables and data directory with which a command runs. Immutable. */
 record CommandContext(Console console, Map<String, String> environment, ClusterHome home) {
 
-    /** Names the cluster that is meant when a command names none. */
+    /** The environment variable that overrides the default cluster name. */
     static final String CLUSTER_VARIABLE = "E3FX_CLUSTER";
 
     CommandContext {
@@ -42,15 +36,15 @@ record CommandContext(Console console, Map<String, String> environment, ClusterH
         lines.forEach(console.out()::println);
     }
 
-    /** Warns on standard error if the database at {@code path} lacks writes of its WAL, or may. */
+    /** Warns on standard error if the database at {@code path} may lack writes that are in its WAL. */
     void warnOfLaterWrites(Path path, LaterWrites writes) {
         writes.warning(path).ifPresent(warning -> console.err().println("e3fx: warning: " + warning));
     }
 
     /**
-     * The cluster of this name, or the default one, whether it exists or not.
+     * Returns the named or the default cluster, which need not exist.
      *
-     * @throws CommandFailure when the name is not possible
+     * @throws CommandFailure if the name is invalid
      */
     KnownCluster cluster(Optional<String> named) throws CommandFailure {
         String name = named.or(() ->
@@ -65,9 +59,9 @@ record CommandContext(Console console, Map<String, String> environment, ClusterH
     }
 
     /**
-     * The same, which must exist.
+     * Returns the named or the default cluster.
      *
-     * @throws CommandFailure when it does not; names the nearest one
+     * @throws CommandFailure if it does not exist; the message suggests a similar name
      */
     KnownCluster existing(Optional<String> named) throws CommandFailure {
         KnownCluster cluster = cluster(named);
@@ -85,7 +79,6 @@ record CommandContext(Console console, Map<String, String> environment, ClusterH
         throw new CommandFailure(ExitCode.FAILED, "cluster '" + name + "' does not exist" + hint);
     }
 
-    /** All clusters that exist. */
     List<KnownCluster> clusters() throws CommandFailure {
         try {
             return home.clusters();

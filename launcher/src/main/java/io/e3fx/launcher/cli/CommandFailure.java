@@ -2,7 +2,7 @@ package io.e3fx.launcher.cli;
 
 import io.e3fx.launcher.cluster.KnownCluster;
 
-/** A command cannot do what was asked; the message is one line for the user. */
+/** Thrown when a command fails. The message is a single line for the user. */
 final class CommandFailure extends Exception {
 
     private static final long serialVersionUID = 1L;

@@ -11,7 +11,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code e3fx completion}: a script by which a shell completes our commands and options. */
+/** {@code e3fx completion}: prints a shell completion script. */
 @Command(
         name = "completion",
         description = {
@@ -46,7 +46,7 @@ final class CompletionCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         Path userHome = Path.of(System.getProperty("user.home"));
-        // The script looks at E3FX_HOME itself, whenever it is used.
+        // The script reads E3FX_HOME each time it runs.
         Map<String, String> others = new HashMap<>(place.environment());
         others.remove("E3FX_HOME");
         Path home =

@@ -10,7 +10,7 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** {@code e3fx doctor}: whether this machine can run a cluster well, and what to do if not. */
+/** {@code e3fx doctor}: checks the requirements of a local cluster and suggests fixes. */
 @Command(
         name = "doctor",
         description = {

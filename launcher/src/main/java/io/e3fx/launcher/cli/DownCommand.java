@@ -8,7 +8,7 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** {@code e3fx down}: stops a cluster, however it runs. */
+/** {@code e3fx down}: stops a cluster, whether it has an owner process or is detached. */
 @Command(
         name = "down",
         description = {

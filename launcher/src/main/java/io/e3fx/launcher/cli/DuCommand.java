@@ -43,7 +43,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** {@code e3fx du}: what fills the v3 database of a cluster or a snapshot. */
+/** {@code e3fx du}: reports the space usage of the v3 database of a cluster or a snapshot. */
 @Command(
         name = "du",
         description = {

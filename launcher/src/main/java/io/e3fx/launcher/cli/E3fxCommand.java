@@ -6,7 +6,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
-/** {@code e3fx} without a command: says what there is. */
+/** {@code e3fx} without a subcommand: prints the usage. */
 @Command(
         name = "e3fx",
         description = "Desktop app and local clusters for etcd.",

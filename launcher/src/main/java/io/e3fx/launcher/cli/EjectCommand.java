@@ -19,7 +19,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code e3fx eject}: the commands of a cluster, to run it without e3fx. */
+/** {@code e3fx eject}: prints the members' command lines, so that another tool can run the cluster. */
 @Command(
         name = "eject",
         description = {
@@ -36,10 +36,10 @@ import picocli.CommandLine.Parameters;
         })
 final class EjectCommand implements Callable<Integer> {
 
-    /** The system property by which the start script names the folder of the build that it runs. */
+    /** The system property in which the start script passes the directory of the running build. */
     static final String BUILD_FOLDER = "e3fx.build";
 
-    /** The file for which the start script keeps such a folder. */
+    /** The marker file that prevents the start script from deleting a build directory. */
     private static final String EJECTED = "ejected";
 
     private static final String WHY_IT_STAYS = """

@@ -17,7 +17,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code e3fx env}: variables by which a shell's other programs find a cluster. */
+/** {@code e3fx env}: prints shell commands that point clients at a cluster. */
 @Command(
         name = "env",
         description = {
@@ -40,7 +40,6 @@ final class EnvCommand implements Callable<Integer> {
     private static final List<String> VARIABLES =
             List.of(CommandContext.CLUSTER_VARIABLE, "ETCDCTL_API", "ETCDCTL_ENDPOINTS");
 
-    /** The shell that reads the commands. */
     private enum Shell {
         SH,
         FISH,
@@ -90,7 +89,7 @@ final class EnvCommand implements Callable<Integer> {
         return ExitCode.OK;
     }
 
-    /** The variables by which programs find this cluster. */
+    /** Returns the environment variables that point clients at the cluster. */
     static SequencedMap<String, String> variables(String cluster, int api, ClusterLayout layout) {
         SequencedMap<String, String> values = new LinkedHashMap<>();
         values.put(VARIABLES.get(0), cluster);

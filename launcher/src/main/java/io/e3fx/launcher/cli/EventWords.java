@@ -12,7 +12,6 @@ final class EventWords {
 
     private EventWords() {}
 
-    /** One event in words. */
     static String of(ClusterEvent event) {
         return switch (event) {
             case ClusterEvent.PortsChosen(var member, var ports) -> member + ": " + ports(ports);
@@ -54,12 +53,11 @@ final class EventWords {
         };
     }
 
-    /** Names the ports of a member, and what each is for. */
     static String ports(MemberPorts ports) {
         return "client port " + ports.clientPort() + ", peer port " + ports.peerPort();
     }
 
-    /** How a process ended, to be put behind a word; empty when that is not known. */
+    /** Returns the suffix " with status N", or an empty string if the exit status is unknown. */
     static String withStatus(OptionalInt exitCode) {
         return exitCode.isPresent() ? " with status " + exitCode.getAsInt() : "";
     }

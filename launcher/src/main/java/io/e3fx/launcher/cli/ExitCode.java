@@ -1,15 +1,15 @@
 package io.e3fx.launcher.cli;
 
-/** The exit statuses of the commands; those of {@code ctl} are etcdctl's. */
+/** The exit statuses of all commands except {@code ctl}, which uses those of etcdctl. */
 final class ExitCode {
     static final int OK = 0;
     static final int FAILED = 1;
     static final int USAGE = 2;
 
-    /** The command needs a cluster that runs. */
+    /** The command requires a running cluster. */
     static final int NOT_RUNNING = 3;
 
-    /** The cluster runs, though not all of its members serve. */
+    /** The cluster is running but is not fully healthy. */
     static final int DEGRADED = 4;
 
     /** An experiment ran and healed, but an observation differs from the expectation. */

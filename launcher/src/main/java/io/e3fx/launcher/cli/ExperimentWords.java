@@ -100,7 +100,7 @@ final class ExperimentWords {
         };
     }
 
-    /** Such as {@code serializable-read}. */
+    /** Formats an enum constant in kebab case, such as {@code serializable-read}. */
     static String constant(Enum<?> constant) {
         return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
     }

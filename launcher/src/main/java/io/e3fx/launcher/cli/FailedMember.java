@@ -10,15 +10,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** The message about a member that ended by itself or could not be started, and about the way back. */
+/** Describes a member that crashed or failed to start, and how to recover it. */
 final class FailedMember {
 
     private FailedMember() {}
 
     /**
-     * The lines about one member: the failure, its log, and, where others run, what helps.
+     * Returns the failure, the path of the log and, if other members are running, the recovery commands.
      *
-     * @param sentence the failure
+     * @param sentence the description of the failure
      */
     static List<String> lines(ClusterLayout cluster, MemberLayout member, String sentence, Quorum quorum) {
         List<String> lines = new ArrayList<>();
@@ -37,7 +37,7 @@ final class FailedMember {
         return lines;
     }
 
-    /** The lines about all failed members of a cluster. */
+    /** Describes all failed members of a cluster. */
     static List<String> lines(ClusterStatus cluster) {
         List<String> lines = new ArrayList<>();
         for (ClusterStatus.Sighted seen : cluster.members()) {
@@ -47,7 +47,7 @@ final class FailedMember {
         return lines;
     }
 
-    /** The failure of each, in one line, while others run. */
+    /** Returns one line per failed member, or an empty list if the cluster is not running. */
     static List<String> sentences(ClusterStatus cluster) {
         return cluster.isRunning()
                 ? cluster.members().stream()
@@ -56,7 +56,7 @@ final class FailedMember {
                 : List.of();
     }
 
-    /** The failure as a sentence; absent also for a killed member, whose state says all. */
+    /** Describes the member's failure, if any. Empty for a killed member, whose state needs no explanation. */
     private static Optional<String> sentence(ClusterStatus.Sighted seen) {
         return seen.state() instanceof ProcessState.Failed died
                         && died.lastWords().isPresent()

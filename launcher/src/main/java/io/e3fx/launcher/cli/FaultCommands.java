@@ -43,7 +43,7 @@ final class FaultCommands {
             super(place);
         }
 
-        /** The request; throws a {@link ParameterException} for an invalid option. */
+        /** Returns the command to send. Throws a {@link ParameterException} if an option is invalid. */
         abstract Order order();
 
         @Override

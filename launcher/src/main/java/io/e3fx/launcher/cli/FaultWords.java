@@ -10,12 +10,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** The faults on purpose of a member, as listings show them. */
+/** Formats a member's injected faults for listings. */
 final class FaultWords {
 
     private FaultWords() {}
 
-    /** Such as {@code isolated for 58s, clock 5s behind}; empty when nothing goes wrong. */
+    /** Returns text such as {@code isolated for 58s, clock 5s behind}, or an empty string if there are no faults. */
     static String of(Optional<MemberFaults> told) {
         return told.map(FaultWords::words).orElse(List.of()).stream().collect(Collectors.joining(", "));
     }
@@ -38,7 +38,7 @@ final class FaultWords {
             case Effect.Delay(Duration by) ->
                 (fault.isTotal() ? "delayed by " : "partially delayed by ") + TimeSpan.format(by);
         };
-        // In full seconds, so that what is left of a minute is not told to the millisecond.
+        // Whole seconds are precise enough for the remaining time.
         Duration left = Duration.ofSeconds(Math.max(1, fault.remaining().toSeconds()));
         return what + " for " + TimeSpan.format(left);
     }

@@ -11,7 +11,7 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 import picocli.CommandLine.UnmatchedArgumentException;
 
-/** {@code help [COMMAND…]}: the help of a command beside it. */
+/** {@code help [COMMAND…]}: prints the help of a sibling command. */
 @Command(name = "help", aliases = "h", description = "Show help for a command.")
 final class HelpCommand implements Callable<Integer> {
 

@@ -4,8 +4,8 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 /**
- * While it is open, Ctrl+C interrupts the thread that opened it, and the process ends when it is closed: so that the command can
- * tidy up.
+ * Lets a command clean up after Ctrl+C. While an instance is open, Ctrl+C interrupts the thread that created it, and
+ * the JVM delays its exit until the instance is closed.
  */
 final class Interruption implements AutoCloseable {
     private static final int MOST_SECONDS = 30;
@@ -31,7 +31,7 @@ final class Interruption implements AutoCloseable {
         try {
             Runtime.getRuntime().removeShutdownHook(hook);
         } catch (IllegalStateException _) {
-            // The process is ending already.
+            // The JVM is already shutting down.
         }
     }
 }

@@ -4,8 +4,8 @@ import io.e3fx.json.JsonStyle;
 import picocli.CommandLine.Option;
 
 /**
- * The option {@code --json} of a listing. Each object has all of its fields, null where nothing is known; fields are only
- * ever added, see docs/commands.md.
+ * The {@code --json} option. Every object has all of its fields, with null for unknown values. Fields may be added but
+ * never removed; see docs/commands.md.
  */
 final class JsonOption {
 
@@ -16,7 +16,7 @@ final class JsonOption {
         return wanted;
     }
 
-    /** One line of JSON, for a {@code JsonObject} or a list of them. */
+    /** Serializes a {@code JsonObject}, or a list of them, on one line. */
     static String text(Object json) {
         return JsonStyle.PLAIN.write(json);
     }

@@ -7,7 +7,7 @@ import io.e3fx.launcher.cluster.Order;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/** {@code e3fx lead MEMBER}: moves the leadership. */
+/** {@code e3fx lead MEMBER}: transfers leadership. */
 @Command(
         name = "lead",
         description = "Transfer leadership to a member and wait until it is the leader.",

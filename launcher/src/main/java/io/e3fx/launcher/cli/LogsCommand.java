@@ -18,7 +18,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code e3fx logs}: what the members say, in the order in which they said it. */
+/** {@code e3fx logs}: prints the members' logs in chronological order. */
 @Command(
         name = "logs",
         description = "Show the last lines of the members' logs in chronological order.",
@@ -33,7 +33,7 @@ import picocli.CommandLine.Spec;
         })
 final class LogsCommand implements Callable<Integer> {
 
-    /** Soon enough for eyes. */
+    /** Short enough for new lines to appear without a noticeable delay. */
     private static final Duration PAUSE = Duration.ofMillis(200);
 
     private static final List<AnsiColours.Tone> TONES = List.of(

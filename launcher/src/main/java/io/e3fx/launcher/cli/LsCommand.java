@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** {@code e3fx ls}: all clusters there are. */
+/** {@code e3fx ls}: lists all local clusters. */
 @Command(
         name = "ls",
         description = "List all clusters, running or stopped.",
@@ -31,7 +31,7 @@ final class LsCommand implements Callable<Integer> {
         this.place = place;
     }
 
-    /** A cluster; not seen when its file is damaged. */
+    /** One row of the listing. The status is empty if the cluster's file is corrupt. */
     private record Line(KnownCluster known, Optional<ClusterStatus> seen, long bytes) {
 
         String state() {
@@ -59,7 +59,7 @@ final class LsCommand implements Callable<Integer> {
             return seen.map(cluster -> (long) cluster.members().size());
         }
 
-        /** The failures of members that ended by themselves while others run. */
+        /** Describes the crashed members of a running cluster. */
         List<String> failures() {
             return seen.map(FailedMember::sentences).orElse(List.of());
         }

@@ -24,7 +24,7 @@ import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.UnmatchedArgumentException;
 
-/** The command line {@code e3fx}, apart from {@code app} and {@code node}, which are programs of their own. */
+/** The entry point of all {@code e3fx} commands except {@code app} and {@code node}, which are separate programs. */
 public final class Main {
 
     private static final String CTL = "ctl";
@@ -32,7 +32,7 @@ public final class Main {
 
     private Main() {}
 
-    /** Runs one command and ends the process with its exit status. */
+    /** Runs one command and exits with its status. */
     public static void main(String[] args) {
         List<String> arguments = ProcessArguments.readable(Arrays.asList(args));
         System.exit(run(Console.ofProcess(), System.getenv(), arguments.toArray(String[]::new)));
@@ -63,7 +63,7 @@ public final class Main {
         }
     }
 
-    /** All commands. */
+    /** Builds the parser with all subcommands. */
     static CommandLine commandLine(Console console, Map<String, String> environment) {
         CommandLine line = new CommandLine(new E3fxCommand(console));
         CommandLine ctl = Ctl.commandLine(console, environment);
@@ -114,7 +114,7 @@ public final class Main {
         line.addSubcommand(new CompletionCommand(place));
     }
 
-    /** Words that are a choice of ours may be written in any case; those of {@code ctl} are etcdctl's. */
+    /** Makes enum values case-insensitive, except in {@code ctl}, which must behave like etcdctl. */
     private static void takeAnyCase(CommandLine line) {
         line.getSubcommands().forEach((name, command) -> {
             if (!name.equals(CTL)) {
@@ -123,7 +123,7 @@ public final class Main {
         });
     }
 
-    /** Runs a command of etcdctl with the v2 API, unless only v3 has it. */
+    /** Runs an etcdctl command through the v2 API, or through v3 if the command exists only there. */
     private static int runV2(
             CommandLine line, String name, List<String> args, Console console, Map<String, String> environment) {
         CommandLine v2 = Objects.requireNonNull(line.getSubcommands().get(CTL));
@@ -150,7 +150,7 @@ public final class Main {
     private static void configure(CommandLine line, Console console) {
         line.setOut(new PrintWriter(console.out(), true, StandardCharsets.UTF_8));
         line.setErr(new PrintWriter(console.err(), true, StandardCharsets.UTF_8));
-        // A value such as @home is a value; the last of several options counts.
+        // Do not treat a value such as @home as an argument file. If an option is repeated, the last value wins.
         line.setExpandAtFiles(false);
         line.setOverwrittenOptionsAllowed(true);
         line.setParameterExceptionHandler((problem, args) -> explain(problem, console));
@@ -168,7 +168,7 @@ public final class Main {
         });
     }
 
-    /** The message about an unknown command, or about too many words for a known one. */
+    /** Returns the error message for an unknown command or an unexpected argument. */
     private static String noCommand(CommandLine line, String name) {
         if (line.getSubcommands().isEmpty()) {
             return "unexpected argument '" + name + "' for '"
@@ -180,7 +180,7 @@ public final class Main {
                         .orElse("");
     }
 
-    /** One line about what is wrong with the arguments, one about where to look. */
+    /** Prints a usage error and a pointer to the help, and returns the exit status. */
     private static int explain(ParameterException problem, Console console) {
         CommandSpec command = problem.getCommandLine().getCommandSpec();
         boolean isCtl = command.qualifiedName().startsWith("e3fx " + CTL);

@@ -13,8 +13,8 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * Makes the cache of a build or an installation, once the node's jars are where they stay; see {@link NodeCache}. A program
- * of its own.
+ * A standalone program that creates the AOT cache of a build or an installation. The node's jars must be in their final
+ * location; see {@link NodeCache}.
  */
 public final class MakeNodeCache {
     private static final Training SHORT = new Training(Duration.ofMillis(700));

@@ -4,17 +4,16 @@ import io.e3fx.launcher.cli.terminal.Console;
 import picocli.CommandLine;
 import picocli.CommandLine.Help.Ansi;
 
-/** Prints the manual page {@code e3fx(1)}: the help of each command. A program of its own, for packages. */
+/** A standalone program for packaging that prints the manual page {@code e3fx(1)} from the help of each command. */
 public final class ManualPage {
     private ManualPage() {}
 
-    /** Prints the page for {@code man}; without arguments. */
     public static void main(String[] args) {
         Console console = Console.ofProcess();
         console.out().print(text(Main.commandLine(console, System.getenv())));
     }
 
-    /** The page in the language of {@code man}. */
+    /** Returns the page in roff format. */
     static String text(CommandLine line) {
         String does = line.getCommandSpec().usageMessage().description()[0].replaceFirst("\\.$", "");
         StringBuilder page = new StringBuilder(".TH E3FX 1\n.SH NAME\ne3fx \\- " + does + "\n");
@@ -29,7 +28,7 @@ public final class ManualPage {
         page.append(".fi\n");
     }
 
-    /** A line as it is: a dot or a quote at its beginning would be an order to {@code man}. */
+    /** Escapes a line for roff, which would interpret a leading dot or apostrophe as a directive. */
     private static String literal(String line) {
         return "\\&" + line.replace("\\", "\\e").replace("-", "\\-") + "\n";
     }

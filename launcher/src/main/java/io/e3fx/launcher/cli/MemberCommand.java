@@ -57,9 +57,9 @@ abstract class MemberCommand implements Callable<Integer> {
     }
 
     /**
-     * The member, if its process can respond.
+     * Returns the named member, which must be running and not paused.
      *
-     * @throws CommandFailure when it cannot, with what to do
+     * @throws CommandFailure otherwise, with a suggested fix
      */
     static ClusterStatus.Sighted requireUp(KnownCluster known, ClusterStatus seen, String name) throws CommandFailure {
         ClusterStatus.Sighted member = MemberNames.require(seen, name);

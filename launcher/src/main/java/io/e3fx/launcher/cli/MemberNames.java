@@ -5,15 +5,15 @@ import io.e3fx.text.SimilarWord;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Finds members by the names that a user wrote. */
+/** Resolves the member names given on the command line. */
 final class MemberNames {
 
     private MemberNames() {}
 
     /**
-     * The member of this name.
+     * Returns the named member.
      *
-     * @throws CommandFailure when there is none; names the nearest, or all
+     * @throws CommandFailure if it does not exist; the message suggests a similar name or lists all names
      */
     static ClusterStatus.Sighted require(ClusterStatus seen, String name) throws CommandFailure {
         List<String> names =
@@ -27,7 +27,7 @@ final class MemberNames {
                                         .orElse(": the members are " + String.join(", ", names))));
     }
 
-    /** The members of these names, or all when none is named; each once. */
+    /** Returns the named members without duplicates, or all members if {@code names} is empty. */
     static List<ClusterStatus.Sighted> allOr(ClusterStatus seen, List<String> names) throws CommandFailure {
         if (names.isEmpty()) {
             return seen.members();

@@ -12,10 +12,9 @@ import java.util.function.Function;
 import picocli.CommandLine;
 import picocli.CommandLine.Parameters;
 
-/** {@code e3fx start|stop|kill|pause|resume MEMBER…}: an order to the owner of the cluster. */
+/** {@code e3fx start|stop|kill|pause|resume MEMBER…}: sends a command to the cluster's owner process. */
 final class OrderCommand extends MemberCommand {
 
-    /** The kind of an order. */
     enum Kind {
         START("Start stopped members and wait until they are ready."),
         STOP("Stop members gracefully, and kill them if they do not exit in time."),
@@ -29,7 +28,6 @@ final class OrderCommand extends MemberCommand {
             this.description = description;
         }
 
-        /** The orders for all of these members. */
         List<Order> orders(List<String> members) {
             return switch (this) {
                 case START -> List.of(new Order.Start(members));

@@ -25,7 +25,7 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** {@code e3fx ps}: the members of a cluster, as {@code docker-compose ps} shows containers. */
+/** {@code e3fx ps}: lists the members of a cluster in the style of {@code docker-compose ps}. */
 @Command(
         name = "ps",
         description = "List the members of a cluster: state, role, Raft index, memory, ports.",
@@ -44,7 +44,7 @@ final class PsCommand implements Callable<Integer> {
         this.place = place;
     }
 
-    /** A member with what the system tells of its process. */
+    /** A member's status, with the process statistics from the operating system. */
     private record Line(MemberReport report, OptionalLong memoryBytes, Optional<Duration> uptime) {}
 
     @Override
@@ -107,7 +107,7 @@ final class PsCommand implements Callable<Integer> {
         return state(report) + (faults.isEmpty() ? "" : ", " + faults);
     }
 
-    /** The state in docker-compose's words, and in others for states that it does not have. */
+    /** Returns the label of the member's state, using docker-compose's terms where they apply. */
     static String state(MemberReport report) {
         return switch (report.seen().state()) {
             case ProcessState.Up _ when report.isServing() -> "Up";
@@ -132,7 +132,7 @@ final class PsCommand implements Callable<Integer> {
         };
     }
 
-    /** The word of the JSON. */
+    /** Returns the value of the JSON field {@code state}. */
     static String stateWord(MemberReport report) {
         return switch (report.seen().state()) {
             case ProcessState.Up _ -> report.isServing() ? "up" : "unready";
@@ -142,7 +142,7 @@ final class PsCommand implements Callable<Integer> {
         };
     }
 
-    /** Why it died, for the JSON. */
+    /** Returns the cause of the member's crash, for the JSON field {@code lastWords}. */
     static Optional<String> lastWords(MemberReport report) {
         return report.seen().state() instanceof ProcessState.Failed failed ? failed.lastWords() : Optional.empty();
     }

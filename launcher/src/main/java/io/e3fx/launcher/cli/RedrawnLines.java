@@ -3,12 +3,12 @@ package io.e3fx.launcher.cli;
 import java.io.PrintStream;
 import java.util.List;
 
-/** Lines on a terminal that are printed again in their own place. Confined to its owner's lock. */
+/** A block of terminal lines that is redrawn in place. Not thread-safe. */
 final class RedrawnLines {
 
     private static final String CLEAR_TO_END = "\033[K";
 
-    // A line that is too long is cut by the terminal: in two lines it would spoil the count.
+    // Makes the terminal truncate long lines, because a wrapped line would break the line count.
     private static final String NO_WRAP = "\033[?7l";
     private static final String WRAP = "\033[?7h";
 
@@ -19,7 +19,7 @@ final class RedrawnLines {
         this.out = out;
     }
 
-    /** Prints these in the place of those before; there may be more of them, never fewer. */
+    /** Overwrites the previously printed lines. The number of lines must not decrease. */
     void show(List<String> lines) {
         StringBuilder text = new StringBuilder(NO_WRAP);
         if (printed > 0) {

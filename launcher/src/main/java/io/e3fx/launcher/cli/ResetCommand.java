@@ -8,7 +8,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code e3fx reset}: deletes the data of a cluster that does not run. */
+/** {@code e3fx reset}: deletes the data of a stopped cluster. */
 @Command(
         name = "reset",
         description = {

@@ -60,7 +60,7 @@ final class RunCommand implements Callable<Integer> {
     private static final int COMMAND_NOT_STARTED = 127;
     private static final int INTERRUPTED = 130;
 
-    /** A signal to the process group reaches the command too, which gets this long before it is sent another one. */
+    /** The grace period before SIGTERM. The command may already have received the signal through its process group. */
     private static final Duration TERMINATE_AFTER = Duration.ofSeconds(3);
 
     /** At a terminal the signal is most likely Ctrl+C, and the command is already cleaning up. */
@@ -152,7 +152,7 @@ final class RunCommand implements Callable<Integer> {
         }
     }
 
-    /** Ends the command and its descendants, while the cluster is still there for their clean-up. */
+    /** Terminates the command and its descendants while the cluster is still available for their clean-up. */
     private void terminate(Process process) {
         List<ProcessHandle> tree = withDescendants(List.of(process.toHandle()));
         awaitExit(tree, context.console().isTerminal() ? TERMINATE_AFTER_CTRL_C : TERMINATE_AFTER);

@@ -14,7 +14,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/** {@code e3fx save FILE}: keeps what a cluster holds in a file. */
+/** {@code e3fx save FILE}: saves a cluster's data to a file. */
 @Command(
         name = "save",
         description = {
@@ -36,7 +36,7 @@ import picocli.CommandLine.Parameters;
         })
 final class SaveCommand implements Callable<Integer> {
 
-    /** How long to wait for missing members, while a majority serves. */
+    /** How long to wait for the remaining members once a majority is ready. */
     private static final Duration PATIENCE = Duration.ofSeconds(5);
 
     private final CommandContext place;

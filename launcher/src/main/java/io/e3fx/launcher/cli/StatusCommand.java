@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** {@code e3fx status}: how a cluster is, in a few lines and in the exit status. */
+/** {@code e3fx status}: prints a summary of a cluster's health, which also determines the exit status. */
 @Command(
         name = "status",
         description = "Show a cluster's health, leader and owner process.",
@@ -37,7 +37,6 @@ import picocli.CommandLine.Mixin;
         footer = {"", "Examples:", "  e3fx status", "  e3fx status demo --json"})
 final class StatusCommand implements Callable<Integer> {
 
-    /** The health of the cluster. */
     private enum Health {
         HEALTHY,
         DEGRADED,
@@ -57,7 +56,6 @@ final class StatusCommand implements Callable<Integer> {
         this.place = place;
     }
 
-    /** The content of the report. */
     private record Report(
             KnownCluster known,
             ClusterStatus seen,
@@ -222,7 +220,7 @@ final class StatusCommand implements Callable<Integer> {
                 .with("lastWords", PsCommand.lastWords(member));
     }
 
-    /** Also that of other listings. */
+    /** Returns the value of the JSON field {@code keptBy}. */
     static String word(Keeping keeping) {
         return switch (keeping) {
             case OWNED -> "owner";

@@ -14,7 +14,7 @@ final class StorageReport {
 
     private StorageReport() {}
 
-    /** Each problem, and below it the remedy. */
+    /** Returns a line for each problem, followed by a line with its remedy. */
     static List<String> problems(StorageStatus storage, AnsiColours colours) {
         List<String> lines = new ArrayList<>();
         for (MachineFinding problem : storage.problems()) {

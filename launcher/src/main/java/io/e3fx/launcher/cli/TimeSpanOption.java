@@ -5,7 +5,7 @@ import java.time.Duration;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
-/** Reads the time that an option gives, such as {@code 200ms} or {@code 1m30s}. */
+/** Parses a duration option, such as {@code 200ms} or {@code 1m30s}. */
 final class TimeSpanOption implements ITypeConverter<Duration> {
 
     @Override

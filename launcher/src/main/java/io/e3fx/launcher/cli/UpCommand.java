@@ -22,7 +22,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** {@code e3fx up}: starts a local cluster, says how to use it, and stays until it is interrupted or told to go down. */
+/** {@code e3fx up}: starts a local cluster, prints usage examples, and runs until Ctrl+C or {@code e3fx down}. */
 @Command(
         name = "up",
         description = {
@@ -53,7 +53,7 @@ import picocli.CommandLine.Spec;
         })
 final class UpCommand implements Callable<Integer> {
 
-    /** Enough for a member with a long log, while the others serve; usually it takes a few seconds. */
+    /** Long enough for one member to replay a long log while the others are ready. Startup usually takes seconds. */
     private static final Duration PATIENCE = Duration.ofMinutes(2);
 
     private static final Duration STORAGE_INTERVAL = Duration.ofSeconds(5);
@@ -119,12 +119,12 @@ final class UpCommand implements Callable<Integer> {
         this.place = place;
     }
 
-    /** The command that starts the cluster of this name. */
+    /** Returns the command line that starts the named cluster. */
     static String line(String name) {
         return line("up", name);
     }
 
-    /** A command about the cluster of this name. */
+    /** Returns the command line that runs {@code command} on the named cluster. */
     static String line(String command, String name) {
         return "e3fx " + command + (name.equals(ClusterHome.DEFAULT_CLUSTER) ? "" : " " + name);
     }

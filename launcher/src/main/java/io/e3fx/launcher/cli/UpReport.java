@@ -29,22 +29,22 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * What {@code e3fx up} prints: a list that fills in place on a terminal, and plain lines elsewhere; then how to use the
- * cluster; then a line for each change. Thread-safe.
+ * The output of {@code e3fx up}: the startup progress, usage examples, and then one line per event. The progress is
+ * redrawn in place on a terminal, and printed as plain lines otherwise. Thread-safe.
  */
 final class UpReport implements ClusterListener {
 
-    // Ctrl+C ends the members and us together: their end is reported only if ours does not follow.
+    // Ctrl+C reaches the members too, so a member's exit is reported only if no shutdown begins within this time.
     private static final int INTERRUPT_GRACE_MILLIS = 500;
     private static final String ETCDCTLS_DEFAULT = "http://127.0.0.1:2379";
     private static final DateTimeFormatter CLOCK = DateTimeFormatter.ofPattern("HH:mm:ss");
 
-    /** The fate of the members at the end of the command. */
+    /** What happens to the members when the command exits. */
     enum Afterwards {
         STOPPED,
-        /** They go on, as they did before it began. */
+        /** The members were already detached, and keep running. */
         AS_FOUND,
-        /** They go on, and the command ends now. */
+        /** The command exits immediately, and the members keep running. */
         DETACHED
     }
 
@@ -70,7 +70,7 @@ final class UpReport implements ClusterListener {
         this.redrawn = new RedrawnLines(console.out());
     }
 
-    /** Says where the cluster is, and what happens next. */
+    /** Prints the cluster's size and directory, followed by any events received so far. */
     synchronized void founded(ClusterLayout layout) {
         int members = layout.members().size();
         console.out()
@@ -125,12 +125,12 @@ final class UpReport implements ClusterListener {
         console.out().println(LocalTime.now(ZoneId.systemDefault()).format(CLOCK) + "  " + line);
     }
 
-    /** Whether a member has gone without having been stopped. */
+    /** Returns whether a member became unavailable without a graceful stop. */
     private static boolean isLoss(ClusterEvent event) {
         return event instanceof ClusterEvent.Died || event instanceof ClusterEvent.Paused;
     }
 
-    /** Whether another event follows soon that says more. */
+    /** Returns whether the event is an intermediate step that a more informative event soon follows. */
     private static boolean isOnTheWay(ClusterEvent event) {
         return event instanceof ClusterEvent.PortsChosen || event instanceof ClusterEvent.Listening;
     }
@@ -141,7 +141,7 @@ final class UpReport implements ClusterListener {
         }
     }
 
-    /** The table of members, their commands, and something to try. */
+    /** Prints the member table, the members' command lines and example requests. */
     synchronized void ready(LocalCluster cluster, Afterwards afterwards) {
         List<MemberLayout> members = cluster.layout().members();
         Table table = new Table("Member", "Client", "Peer", "State");
@@ -202,7 +202,7 @@ final class UpReport implements ClusterListener {
         (lines.isEmpty() ? List.of("no alarms are active, and the disk has free space") : lines).forEach(this::news);
     }
 
-    /** Says that running members keep the memory that they were started with. */
+    /** Warns that running members keep their current heap size until they are restarted. */
     void memoryPending(String cluster) {
         console.out()
                 .println("The memory setting is saved, but running members keep their current heap: restart"
@@ -210,16 +210,15 @@ final class UpReport implements ClusterListener {
                         + "'.");
     }
 
-    /** Why it could not be done. */
     void failed(ClusterException e) {
         failed = true;
         console.err().println("e3fx: " + e.getMessage());
     }
 
     /**
-     * Ends the lines about deaths: they are wanted now.
+     * Stops reporting member exits, which are expected from now on.
      *
-     * @param isNews whether the members run; else they were ordered down, and are gone
+     * @param isNews whether to announce the shutdown; false if {@code down} has already stopped the members
      */
     void stopping(boolean isNews) {
         stopping.countDown();
@@ -228,7 +227,7 @@ final class UpReport implements ClusterListener {
         }
     }
 
-    /** The last line. */
+    /** Prints the final line after the members have stopped. */
     void stopped() {
         if (!failed) {
             console.out().println("Stopped. The data is kept for the next 'up'.");
@@ -236,9 +235,9 @@ final class UpReport implements ClusterListener {
     }
 
     /**
-     * The last line when the members go on.
+     * Prints the final line when the members keep running.
      *
-     * @param isNews whether it was not said before
+     * @param isNews false if the user has already been informed
      */
     void left(ClusterLayout layout, boolean isNews) {
         stopping.countDown();
@@ -281,7 +280,7 @@ final class UpReport implements ClusterListener {
         return Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** Whether members die because we are being ended. */
+    /** Waits briefly and returns whether this process is shutting down, in which case member exits are expected. */
     private boolean isExpected() {
         try {
             return stopping.await(INTERRUPT_GRACE_MILLIS, TimeUnit.MILLISECONDS);

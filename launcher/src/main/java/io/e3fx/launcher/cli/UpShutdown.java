@@ -4,17 +4,17 @@ import io.e3fx.launcher.cluster.LocalCluster;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
- * How {@code e3fx up} ends, short of being killed: the members are stopped first, unless their cluster is marked to stay. Its
- * exit status is 0 when a signal ends it while the members serve, which is its usual end; when a signal ends it earlier, the
- * status is the signal's (130 after Ctrl+C, 143 after SIGTERM). Thread-safe.
+ * The shutdown hook of {@code e3fx up}, which stops the members unless the cluster is detached. Thread-safe.
+ *
+ * <p>A signal is the normal way to stop a cluster that is ready, so the exit status is then 0. During startup, the
+ * signal determines the status: 130 after Ctrl+C, 143 after SIGTERM.
  */
 final class UpShutdown {
 
-    /** How far the command is. */
     private enum Stage {
         STARTING,
         SERVING,
-        /** The command has a result or an error of its own. */
+        /** The command has returned or failed, and has set its own exit status. */
         OVER
     }
 
@@ -26,22 +26,22 @@ final class UpShutdown {
         this.report = report;
     }
 
-    /** From now on the cluster is closed at the end of this process. */
+    /** Registers a shutdown hook that closes the cluster. */
     void closes(LocalCluster cluster) {
         Runtime.getRuntime().addShutdownHook(new Thread(() -> close(cluster)));
     }
 
-    /** The members serve, and all was said. */
+    /** Records that the members are ready and the startup report is printed. */
     void serving() {
         stage.set(Stage.SERVING);
     }
 
-    /** The command ends by itself, with a status of its own. */
+    /** Records that the command has finished with its own exit status. */
     void over() {
         stage.set(Stage.OVER);
     }
 
-    /** Whether this process is ending, so that what fails does so because of that. */
+    /** Returns whether shutdown has begun, in which case failures are expected. */
     boolean isUnderWay() {
         return underWay;
     }

@@ -6,13 +6,13 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.IVersionProvider;
 
-/** {@code e3fx version}: this product's version and the Java that runs it. */
+/** {@code e3fx version}: prints the e3fx and Java versions. */
 @Command(name = "version", description = "Show the version.")
 final class VersionCommand implements Callable<Integer>, IVersionProvider {
 
     private final Console console;
 
-    /** Creates it for picocli, which needs the text alone. */
+    /** Called by picocli, which needs only the version text. */
     VersionCommand() {
         this(Console.ofProcess());
     }

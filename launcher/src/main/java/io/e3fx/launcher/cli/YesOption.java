@@ -7,7 +7,7 @@ import io.e3fx.text.Sizes;
 import java.io.IOException;
 import picocli.CommandLine.Option;
 
-/** The option {@code --yes} of a command that deletes. */
+/** The {@code --yes} option of a destructive command. */
 final class YesOption {
 
     @Option(
@@ -16,9 +16,9 @@ final class YesOption {
     private boolean given;
 
     /**
-     * Returns when the data of this cluster may be deleted.
+     * Prompts before the cluster's data is deleted, unless {@code --yes} was given.
      *
-     * @throws CommandFailure when the user says no, cannot be asked, or the cluster runs
+     * @throws CommandFailure if the user declines, there is no terminal, or the cluster is running
      */
     void confirmWipe(CommandContext place, KnownCluster known) throws CommandFailure, IOException {
         if (isRunning(known)) {
@@ -34,9 +34,9 @@ final class YesOption {
     }
 
     /**
-     * The same about this, of something that may run.
+     * Prompts before {@code what} is deleted, unless {@code --yes} was given.
      *
-     * @throws CommandFailure when the user says no, or cannot be asked
+     * @throws CommandFailure if the user declines or there is no terminal
      */
     void confirm(CommandContext place, String what) throws CommandFailure, IOException {
         if (given) {
@@ -52,7 +52,7 @@ final class YesOption {
         }
     }
 
-    /** A cluster that is ending counts as stopped here; the command waits for its end later. */
+    /** A cluster that is shutting down counts as stopped, because the command later waits for its members to exit. */
     private static boolean isRunning(KnownCluster known) {
         try {
             ClusterStatus seen = known.look();
@@ -62,7 +62,7 @@ final class YesOption {
                 case NONE -> false;
             };
         } catch (ClusterException _) {
-            // Damaged: nothing is known to run.
+            // The cluster's file is corrupt, so no member is known to be running.
             return false;
         }
     }

@@ -7,41 +7,31 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 
-/** Something that happened to a local cluster. Immutable. */
+/** An event in a local cluster. Members are identified by name. Immutable. */
 public sealed interface ClusterEvent {
 
-    /** Which of a member's ports is meant. */
     enum PortUse {
         CLIENT,
         PEER
     }
 
-    /**
-     * A member's ports are chosen, as wished or not.
-     *
-     * @param member the member's name
-     * @param ports on which it will listen
-     */
+    /** A member was assigned its ports, which may differ from the requested ones. */
     record PortsChosen(String member, MemberPorts ports) implements ClusterEvent {}
 
     /**
-     * A port was busy and another one is used, now and later.
+     * A port was in use, so the member uses another one.
      *
-     * @param member the member's name
-     * @param use which of its ports
-     * @param wantedPort the busy port
-     * @param chosenPort the port that the member uses instead
-     * @param holder the program that has the wanted one, where the system tells
+     * @param holder the program that uses the requested port, if known
      */
     record PortShifted(String member, PortUse use, int wantedPort, int chosenPort, Optional<String> holder)
             implements ClusterEvent {}
 
     /**
-     * Ports were wanted that belong to other clusters, running or not, and others are used.
+     * Requested ports belong to other clusters, running or stopped, so different ports are used.
      *
-     * @param wantedPort the first of them
-     * @param cluster the name of the cluster that it belongs to
-     * @param clientPorts the ports that the new cluster, or the member that joins, uses instead
+     * @param wantedPort the first conflicting port
+     * @param cluster the name of the cluster that owns that port
+     * @param clientPorts the ports that the new cluster or the joining member uses instead
      */
     record PortsOfOther(int wantedPort, String cluster, List<Integer> clientPorts) implements ClusterEvent {
 
@@ -50,102 +40,53 @@ public sealed interface ClusterEvent {
         }
     }
 
-    /**
-     * A process was started.
-     *
-     * @param member the member's name
-     * @param pid the process ID
-     */
     record ProcessStarted(String member, long pid) implements ClusterEvent {}
 
-    /** The owner took over a process that an earlier owner had left running. */
+    /** The owner adopted a process that a previous owner had left running. */
     record ProcessFound(String member, long pid) implements ClusterEvent {}
 
-    /** A member answers, even if only to say that it knows no leader yet. */
+    /** A member responds to requests, but may not have a leader yet. */
     record Listening(String member, Endpoint endpoint) implements ClusterEvent {}
 
-    /** A member was started some time ago and does not serve yet; the owner still waits for it. */
+    /** A member is slow to become ready, and the owner is still waiting for it. */
     record StillStarting(String member) implements ClusterEvent {}
 
-    /**
-     * A member serves: it is in touch with a leader.
-     *
-     * @param member the member's name
-     * @param endpoint where
-     */
+    /** A member is connected to a leader and can serve requests. */
     record Ready(String member, Endpoint endpoint) implements ClusterEvent {}
 
-    /**
-     * The cluster has a leader, or another one than before.
-     *
-     * @param member the leader's name
-     */
+    /** The named member is the first or a new leader. */
     record LeaderKnown(String member) implements ClusterEvent {}
 
-    /**
-     * A member's process was paused.
-     *
-     * @param member the member's name
-     */
     record Paused(String member) implements ClusterEvent {}
 
-    /**
-     * A paused process goes on.
-     *
-     * @param member the member's name
-     */
     record Resumed(String member) implements ClusterEvent {}
 
-    /**
-     * All messages between a member and the others are lost, until the time is over or it is healed.
-     *
-     * @param member the member's name
-     * @param lasting for how long
-     */
+    /** All traffic between a member and its peers is dropped until the fault expires or is healed. */
     record Isolated(String member, Duration lasting) implements ClusterEvent {}
 
-    /**
-     * All messages between a member and the others are delayed, until the time is over or it is healed.
-     *
-     * @param member the member's name
-     * @param by how much longer they take
-     * @param lasting for how long
-     */
+    /** All traffic between a member and its peers is delayed until the fault expires or is healed. */
     record Slowed(String member, Duration by, Duration lasting) implements ClusterEvent {}
 
-    /**
-     * The faults on purpose of a member have ended.
-     *
-     * @param member the member's name
-     */
+    /** A member's injected faults were cleared. */
     record Healed(String member) implements ClusterEvent {}
 
-    /** The cluster has one more member, which starts next. */
+    /** A member was added and is about to start. */
     record Added(String member, Endpoint endpoint) implements ClusterEvent {}
 
-    /** A member was removed; its process has ended and its data is deleted. */
+    /** A member was removed: its process has exited and its data is deleted. */
     record Removed(String member) implements ClusterEvent {}
 
-    /**
-     * A member was removed, its data is deleted, and it joins again as a new one.
-     *
-     * @param member the member's name
-     */
+    /** A member was removed and its data deleted. It is about to rejoin as a new member. */
     record Wiped(String member) implements ClusterEvent {}
 
     /**
-     * A change of the members that a crash had cut off could not be finished.
+     * A membership change that was interrupted by a crash could not be completed.
      *
-     * @param member the member's name
-     * @param problem the reason, and what to do, as a sentence for the user
+     * @param problem the cause and a suggested fix, for the user
      */
     record ChangeUnfinished(String member, String problem) implements ClusterEvent {}
 
-    /**
-     * A process ended because it was asked to.
-     *
-     * @param member the member's name
-     */
+    /** A member's process exited on request. */
     record Stopped(String member) implements ClusterEvent {}
 
     /**
@@ -161,6 +102,6 @@ public sealed interface ClusterEvent {
         }
     }
 
-    /** A member ended because its disk is full; the owner starts it again when there is space. */
+    /** A member exited because the disk is full. The owner restarts it when space is available. */
     record WaitingForSpace(String member, Path folder) implements ClusterEvent {}
 }

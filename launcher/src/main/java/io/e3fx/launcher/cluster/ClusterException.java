@@ -2,7 +2,7 @@ package io.e3fx.launcher.cluster;
 
 import java.util.Optional;
 
-/** A local cluster cannot do what was asked; the message is one line for the user that says why and what to do. */
+/** Thrown when an operation on a local cluster fails. The one-line message gives the user the cause and a fix. */
 public sealed class ClusterException extends Exception permits ClusterInUseException, NotRunningException {
 
     private static final long serialVersionUID = 1L;
@@ -29,7 +29,7 @@ public sealed class ClusterException extends Exception permits ClusterInUseExcep
         this.refusal = Optional.of(refusal);
     }
 
-    /** The reason, for callers with words of their own; rare ones have the message alone. */
+    /** Returns the structured reason, for callers that supply their own text. Rare failures have only a message. */
     public Optional<Refusal> refusal() {
         return refusal;
     }

@@ -13,16 +13,15 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * The launcher's own files in a cluster's folder. Each is written wholly or not at all.
- *
+ * The launcher's files in a cluster's directory. Each is written atomically.
  * <ul>
- *   <li>{@code cluster.json}: the members' names and ports; kept twice, since without it nothing of the cluster is found
- *   <li>{@code processes.json}: each member's last process
- *   <li>{@code stay}: exists while the members are to outlive their owner
- *   <li>{@code owner}: the process that runs the cluster now, and the client URLs
- *   <li>{@code orders}: where that process takes orders, and the secret that they must carry; for the user alone
- *   <li>{@code initial.snap}: the snapshot that the founders begin with, until all have begun
- *   <li>{@code lock}: the process that holds its lock owns the cluster
+ * <li>{@code cluster.json}: the members' names and ports; stored twice, because the cluster is unusable without it
+ * <li>{@code processes.json}: each member's most recent process
+ * <li>{@code stay}: exists while the cluster is detached, that is, while the members outlive their owner
+ * <li>{@code owner}: the PID of the owner process, and the client URLs
+ * <li>{@code orders}: the port on which the owner accepts commands, and their secret; readable only by the user
+ * <li>{@code initial.snap}: the snapshot from which the initial members bootstrap; deleted once all have started
+ * <li>{@code lock}: locked by the process that owns the cluster
  * </ul>
  */
 final class ClusterFiles {
@@ -53,7 +52,7 @@ final class ClusterFiles {
         return folder;
     }
 
-    /** The folder that holds this cluster and its neighbours. */
+    /** Returns the parent directory, which contains all clusters. */
     Path clusters() {
         return OtherClusterPorts.clusters(folder);
     }
@@ -74,21 +73,21 @@ final class ClusterFiles {
         return orders;
     }
 
-    /** Whether there is a record of the cluster, readable or not. */
+    /** Returns whether the cluster record exists, even if it is corrupt. */
     boolean exists() {
         return Files.exists(state) || Files.exists(copy);
     }
 
-    /** The two files with the record of the cluster. */
+    /** Returns the paths of both copies of the cluster record. */
     Set<Path> founding() {
         return Set.of(state, copy);
     }
 
     /**
-     * Reads the record of the cluster.
+     * Reads the cluster record.
      *
-     * @return absent when it was never founded
-     * @throws ClusterException when there is a record, but neither of its two files can be read
+     * @return empty if the cluster was never created
+     * @throws ClusterException if the record exists but neither copy is readable
      */
     Optional<ClusterRecord> record() throws ClusterException {
         if (!exists()) {
@@ -98,7 +97,7 @@ final class ClusterFiles {
             try {
                 return Optional.of(ClusterRecordCodec.parse(Files.readString(file)));
             } catch (IOException | IllegalArgumentException _) {
-                // This file is damaged or gone; the other one is probably whole.
+                // This copy is corrupt or missing; the other one is probably intact.
             }
         }
         throw new ClusterException(
@@ -112,7 +111,7 @@ final class ClusterFiles {
         AtomicFile.write(state, text);
     }
 
-    /** The members' last processes; none when the file is missing or damaged, because it only helps to find them again. */
+    /** Reads the process table. It only serves to find processes, so a missing or corrupt file counts as empty. */
     ProcessTable runs() {
         try {
             return ProcessTable.parse(Files.readString(processes));
@@ -121,7 +120,7 @@ final class ClusterFiles {
         }
     }
 
-    /** Those of the members' last processes that still exist. */
+    /** Returns the recorded member processes that are still alive. */
     List<ProcessHandle> runningProcesses() {
         return runs().runs().values().stream()
                 .flatMap(run -> run.process().find().stream())
@@ -132,7 +131,7 @@ final class ClusterFiles {
         AtomicFile.write(processes, runs.render());
     }
 
-    /** Whether the members are to outlive their owner. */
+    /** Returns whether the cluster is detached, so that the members outlive their owner. */
     boolean isMarkedToStay() {
         return Files.exists(stay);
     }
@@ -145,18 +144,18 @@ final class ClusterFiles {
         Files.deleteIfExists(stay);
     }
 
-    /** Notes this process as the owner, for programs that find the cluster locked. */
+    /** Records this process as the owner, for other processes that find the cluster locked. */
     void saveOwner(List<Endpoint> endpoints) throws IOException {
         String urls = endpoints.stream().map(Endpoint::toString).collect(Collectors.joining(","));
         AtomicFile.write(owner, ProcessHandle.current().pid() + "\n" + urls + "\n");
     }
 
-    /** Whether a process runs the cluster, or ran it and was killed. */
+    /** Returns whether an owner is recorded. It may have been killed since. */
     boolean hasOwner() {
         return Files.exists(owner);
     }
 
-    /** The process that runs the cluster, or ran it and was killed. */
+    /** Returns the PID of the recorded owner, which may have been killed since. */
     OptionalLong ownerPid() {
         try {
             return OptionalLong.of(Long.parseLong(Files.readAllLines(owner).getFirst()));
@@ -165,7 +164,6 @@ final class ClusterFiles {
         }
     }
 
-    /** Notes that no process runs the cluster. */
     void removeOwner() throws IOException {
         Files.deleteIfExists(owner);
     }
@@ -180,7 +178,7 @@ final class ClusterFiles {
                         Refusal.of(Refusal.Reason.IN_USE, lines.getFirst(), lines.get(1)), endpoints);
             }
         } catch (IOException | IllegalArgumentException _) {
-            // An owner that has just begun writes the file a moment later.
+            // An owner that has just started has not written the file yet.
         }
         return new ClusterInUseException(Refusal.of(Refusal.Reason.BEING_STARTED), List.of());
     }

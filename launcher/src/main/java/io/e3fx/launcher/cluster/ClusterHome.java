@@ -12,13 +12,13 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The folder that holds the clusters of one user. Immutable.
+ * The directory that contains a user's clusters. Immutable.
  *
- * @param root the folder of this product in the platform's data directory, or the one that the user has set
+ * @param root the e3fx directory within the platform's data directory, unless the user has configured another
  */
 public record ClusterHome(Path root) {
 
-    /** The cluster that a command without a name means. */
+    /** The cluster that commands use when no name is given. */
     public static final String DEFAULT_CLUSTER = "default";
 
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,63}");
@@ -27,18 +27,16 @@ public record ClusterHome(Path root) {
         root = root.toAbsolutePath().normalize();
     }
 
-    /** The home of the running process's user. */
+    /** Returns the current user's cluster home. */
     public static ClusterHome ofUser() {
         return of(System.getenv(), System.getProperty("os.name"), Path.of(System.getProperty("user.home")));
     }
 
     /**
-     * {@code E3FX_HOME} if it is set; else the platform's place for data: {@code $XDG_DATA_HOME/e3fx} or {@code
-     * ~/.local/share/e3fx}, {@code ~/Library/Application Support/e3fx}, {@code %APPDATA%\e3fx}.
+     * Returns {@code E3FX_HOME} if it is set, and otherwise the platform's data directory: {@code $XDG_DATA_HOME/e3fx}
+     * or {@code ~/.local/share/e3fx}, {@code ~/Library/Application Support/e3fx}, or {@code %APPDATA%\e3fx}.
      *
-     * @param environment the environment's variables
-     * @param osName Java's {@code os.name}
-     * @param userHome the user's home folder
+     * @param osName the {@code os.name} system property
      */
     public static ClusterHome of(Map<String, String> environment, String osName, Path userHome) {
         Optional<Path> chosen = variable(environment, "E3FX_HOME");
@@ -74,25 +72,21 @@ public record ClusterHome(Path root) {
         return root.resolve("clusters").resolve(name);
     }
 
-    /**
-     * One cluster, whether it exists or not.
-     *
-     * @param name as in {@link #folder}
-     */
+    /** Returns the named cluster, which need not exist. See {@link #folder} for valid names. */
     public KnownCluster cluster(String name) {
         return new KnownCluster(folder(name));
     }
 
     /**
-     * All clusters that exist, by name.
+     * Returns all existing clusters, sorted by name.
      *
-     * @throws IOException when the folder cannot be read
+     * @throws IOException if the directory cannot be read
      */
     public List<KnownCluster> clusters() throws IOException {
         return clustersIn(root.resolve("clusters"));
     }
 
-    /** The same for any folder of clusters. */
+    /** Returns the clusters in the given directory, sorted by name. */
     static List<KnownCluster> clustersIn(Path clusters) throws IOException {
         if (!Files.isDirectory(clusters)) {
             return List.of();
@@ -106,7 +100,7 @@ public record ClusterHome(Path root) {
         }
     }
 
-    /** Whether a cluster may have this name. */
+    /** Returns whether the string is a valid cluster name. */
     public static boolean isName(String name) {
         return NAME.matcher(name).matches();
     }

@@ -3,7 +3,7 @@ package io.e3fx.launcher.cluster;
 import io.e3fx.launcher.client.Endpoint;
 import java.util.List;
 
-/** The cluster has an owner already: another process, or another {@link LocalCluster} of this one. */
+/** Thrown when the cluster is already owned by another process, or by another {@link LocalCluster} in this one. */
 public final class ClusterInUseException extends ClusterException {
 
     private static final long serialVersionUID = 1L;

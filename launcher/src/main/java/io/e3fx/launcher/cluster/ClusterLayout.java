@@ -7,11 +7,10 @@ import java.util.NoSuchElementException;
 import java.util.stream.Collectors;
 
 /**
- * The layout of a local cluster: its folder, and the names, ports and files of its members. Immutable.
+ * The directory of a local cluster, and the names, ports and files of its members. Immutable.
  *
- * @param folder holds everything of the cluster
- * @param members in the order in which they came, with ports and names all different
- * @param settings the settings that all members start with
+ * @param members in the order in which they were added; names and ports are unique
+ * @param settings the settings shared by all members
  */
 public record ClusterLayout(Path folder, List<MemberLayout> members, ClusterSettings settings) {
 
@@ -19,12 +18,11 @@ public record ClusterLayout(Path folder, List<MemberLayout> members, ClusterSett
         members = List.copyOf(members);
     }
 
-    /** A cluster whose members have the node's defaults. */
+    /** Creates a layout with default settings. */
     public ClusterLayout(Path folder, List<MemberLayout> members) {
         this(folder, members, ClusterSettings.NONE);
     }
 
-    /** The layout of a cluster in this folder. */
     static ClusterLayout of(Path folder, ClusterRecord cluster) {
         return new ClusterLayout(
                 folder,
@@ -40,9 +38,9 @@ public record ClusterLayout(Path folder, List<MemberLayout> members, ClusterSett
     }
 
     /**
-     * One member.
+     * Returns the named member.
      *
-     * @throws NoSuchElementException when none has this name
+     * @throws NoSuchElementException if there is no such member
      */
     public MemberLayout member(String name) {
         return members.stream()
@@ -51,12 +49,15 @@ public record ClusterLayout(Path folder, List<MemberLayout> members, ClusterSett
                 .orElseThrow(() -> new NoSuchElementException("unknown member " + name));
     }
 
-    /** Where clients reach the members. */
+    /** Returns the members' client endpoints. */
     public List<Endpoint> endpoints() {
         return members.stream().map(MemberLayout::endpoint).toList();
     }
 
-    /** The value of this member's {@code --initial-cluster}: a founder names the founders, one that joins all members. */
+    /**
+     * Returns the member's {@code --initial-cluster} value. An initial member lists only the initial members; a member
+     * added later lists all members.
+     */
     public String initialCluster(MemberLayout of) {
         return members.stream()
                 .filter(member -> switch (of.origin()) {

@@ -1,12 +1,12 @@
 package io.e3fx.launcher.cluster;
 
-/** Hears what happens to a local cluster. */
+/** Receives the events of a local cluster. */
 @FunctionalInterface
 public interface ClusterListener {
 
     /**
-     * One event. Called from several threads, one at a time and in the order of the events; must return soon and must
-     * not call the cluster.
+     * Handles an event. Calls are sequential and in event order, but may come from different threads. Must return
+     * quickly and must not call back into the cluster.
      */
     void onEvent(ClusterEvent event);
 }

@@ -23,13 +23,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * A cluster that has just got its owner: the lock, the ports, and the processes that were found. Immutable.
+ * The result of taking ownership of a cluster: the lock, the assigned ports and any running processes. Immutable.
  *
- * @param files of its folder
- * @param lock held until it is closed
- * @param cluster the record from now on
- * @param shifts the events about ports that could not be had
- * @param found the members' processes that an earlier owner has left running, by name
+ * @param lock held until the channel is closed
+ * @param cluster the updated cluster record
+ * @param shifts the events that report unavailable ports
+ * @param found the processes that a previous owner left running, by member name
  */
 record ClusterOpening(
         ClusterFiles files,
@@ -38,7 +37,7 @@ record ClusterOpening(
         List<ClusterEvent> shifts,
         Map<String, ProcessHandle> found) {
 
-    /** How long members that lost their owner may take to end, and their ports to come free. */
+    /** How long orphaned members may take to exit and release their ports. */
     private static final Duration ORPHANS_DEADLINE = Duration.ofSeconds(6);
 
     private static final Duration PAUSE = Duration.ofMillis(100);
@@ -49,21 +48,21 @@ record ClusterOpening(
     }
 
     /**
-     * Becomes the owner of the cluster in this folder, making the folder if need be, and chooses the ports of all members.
+     * Takes ownership of the cluster, creating its directory if necessary, and assigns the ports of all members.
      *
-     * @param wish the settings of a new cluster; an existing one must have them
-     * @throws ClusterInUseException when it has an owner
-     * @throws ClusterException when a port or the folder cannot be used
+     * @param wish the settings for a new cluster; an existing cluster must be compatible with them
+     * @throws ClusterInUseException if the cluster already has an owner
+     * @throws ClusterException if a port or the directory cannot be used
      */
     static ClusterOpening of(Path folder, ClusterSpec wish) throws ClusterException, InterruptedException {
         return locked(folder, (files, lock) -> settle(folder, files, lock, wish));
     }
 
     /**
-     * Becomes the owner of a cluster that is marked to stay, and takes over its running members.
+     * Takes ownership of a detached cluster and adopts its running members.
      *
-     * @param starting the members that are to be started if they do not run: only their ports are chosen
-     * @throws ClusterException as with {@link #of}; also when there is no such cluster
+     * @param starting the members about to be started; only their ports are assigned
+     * @throws ClusterException as for {@link #of}, or if the cluster does not exist
      */
     static ClusterOpening takeOver(Path folder, Set<String> starting) throws ClusterException, InterruptedException {
         return locked(folder, (files, lock) -> {
@@ -73,7 +72,7 @@ record ClusterOpening(
         });
     }
 
-    /** The first work of the new owner. */
+    /** The initialization that a new owner performs after acquiring the lock. */
     @FunctionalInterface
     private interface Settlement {
         ClusterOpening settle(ClusterFiles files, FileChannel lock)
@@ -158,7 +157,7 @@ record ClusterOpening(
             PortPlan plan = PortPlan.restarting(
                     remembered, looked, OtherClusterPorts.of(files.folder()), PortProbe.ofLoopback());
             ClusterRecord cluster = remembered.withPorts(plan);
-            // From now on the ports are the cluster's, and other commands must find it there.
+            // Record the ports while holding the lock, so that other commands see them as taken.
             files.save(cluster);
             return new ClusterOpening(files, lock, cluster, plan.shifts(), found);
         }
@@ -184,9 +183,9 @@ record ClusterOpening(
     }
 
     /**
-     * Refuses when members run, after waiting for members that end because their owner has ended.
+     * Checks that no member is running, and waits for orphaned members to exit.
      *
-     * @throws ClusterException with a line for the user
+     * @throws ClusterException if detached members are running
      */
     static void refuseRunning(ClusterFiles files, String name) throws ClusterException, InterruptedException {
         List<ProcessHandle> running = files.runningProcesses();
@@ -201,7 +200,7 @@ record ClusterOpening(
         return new ClusterException(Refusal.of(Refusal.Reason.FOLDER, folder, reason(e) + remedy), e);
     }
 
-    /** The text of an exception for people: its kind stands where its message is a path alone. */
+    /** Describes an I/O error for the user, adding the cause if the exception's message is only a path. */
     static String reason(IOException e) {
         return switch (e) {
             case AccessDeniedException denied -> denied.getFile() + ": permission denied";
@@ -222,7 +221,7 @@ record ClusterOpening(
         return found;
     }
 
-    /** Waits for members that have lost their owner and end by themselves; kills a paused one, which cannot. */
+    /** Waits for orphaned members to exit. Kills those that are paused or miss the deadline. */
     static void awaitEnd(Iterable<ProcessHandle> orphans) throws InterruptedException {
         long end = System.nanoTime() + ORPHANS_DEADLINE.toNanos();
         for (ProcessHandle orphan : orphans) {
@@ -240,7 +239,7 @@ record ClusterOpening(
         }
     }
 
-    /** Waits for the ports of members whose owner was killed a moment ago, and which still hold them. */
+    /** Waits for the members of a recently killed owner to release their ports. */
     private static void awaitPorts(ClusterRecord cluster, Set<String> members) throws InterruptedException {
         PortProbe probe = PortProbe.ofLoopback();
         long end = System.nanoTime() + ORPHANS_DEADLINE.toNanos();
@@ -255,16 +254,16 @@ record ClusterOpening(
     }
 
     /**
-     * Becomes the owner, until the channel is closed; makes the folder if need be.
+     * Acquires ownership until the returned channel is closed. Creates the directory if necessary.
      *
-     * @throws ClusterInUseException when there is an owner
+     * @throws ClusterInUseException if the cluster already has an owner
      */
     static FileChannel lock(ClusterFiles files) throws IOException, ClusterException, InterruptedException {
-        // First, without opening the file: a process that closes it anywhere loses its lock.
+        // Check without opening the lock file: closing any channel to it would release this process's lock.
         if (OwnerLink.isOwned(files)) {
             throw files.inUse();
         }
-        // No process may delete the folder meanwhile: a lock in a deleted file keeps nobody out.
+        // Prevent concurrent deletion of the directory: a lock on a deleted file excludes nobody.
         try (ClustersLock _ = ClustersLock.take(files.clusters())) {
             Files.createDirectories(files.folder());
             return lockFile(files);

@@ -14,87 +14,74 @@ import java.util.SequencedMap;
 import java.util.Set;
 
 /**
- * The record of a cluster, which stays between two starts. Immutable.
+ * The persistent configuration of a cluster. Immutable.
  *
- * @param members in the order in which they came. Names are all different, also on file systems that ignore case, and so are
- *     ports
- * @param basePort the wished base port, if there was one; members may have other ports, because some were busy
- * @param settings the settings that all members start with
+ * @param members in the order in which they were added; ports are unique, and names are unique ignoring case
+ * @param basePort the requested base port, if any; the actual ports differ if some were in use
+ * @param settings the settings shared by all members
  */
 record ClusterRecord(List<Entry> members, OptionalInt basePort, ClusterSettings settings) {
 
     /**
-     * One member.
+     * The persistent configuration of a member.
      *
-     * @param name its name
-     * @param ports its ports
-     * @param ownClientPort the client port that it takes whenever that is free
-     * @param origin how it became a member
-     * @param unfinished the change of this member that was begun and is not done
+     * @param ownClientPort the preferred client port, which the member uses whenever it is free
+     * @param unfinished the membership change in progress for this member, if any
      */
     record Entry(String name, MemberPorts ports, int ownClientPort, Origin origin, Optional<Unfinished> unfinished) {
 
         Entry {
-            // Files are called after the member.
+            // The name is used in file names.
             if (!ClusterHome.isName(name)) {
                 throw new IllegalArgumentException("invalid member name: " + name);
             }
         }
 
-        /** A member on its own port. */
+        /** Creates an entry for a member that uses its preferred client port. */
         Entry(String name, MemberPorts ports, Origin origin, Optional<Unfinished> unfinished) {
             this(name, ports, ports.clientPort(), origin, unfinished);
         }
 
-        /** A member without an unfinished change. */
         Entry(String name, MemberPorts ports, Origin origin) {
             this(name, ports, origin, Optional.empty());
         }
 
-        /** The same member with this change begun. */
+        /** Returns a copy with the given change in progress. */
         Entry beginning(Unfinished change) {
             return new Entry(name, ports, ownClientPort, origin, Optional.of(change));
         }
 
-        /** The same member without an unfinished change. */
+        /** Returns a copy with no change in progress. */
         Entry settled() {
             return new Entry(name, ports, ownClientPort, origin, Optional.empty());
         }
 
-        /** A new member of the same name and ports, which has to join. */
+        /** Returns the entry of a new member, with the same name and ports, that has yet to join. */
         Entry joining() {
             return new Entry(name, ports, ownClientPort, Origin.JOINED, Optional.of(new Unfinished.Joining()));
         }
 
-        /** Whether its own client port was busy when it was started. */
+        /** Returns whether the member's preferred client port was in use when it started. */
         boolean isDisplaced() {
             return ownClientPort != ports.clientPort();
         }
 
-        /** The same member on other ports; a busy client port stays its own. */
+        /** Returns a copy with new ports. A client port that was in use remains the preferred one. */
         private Entry on(MemberPorts next, OptionalInt busy) {
             int own = isDisplaced() ? ownClientPort : busy.orElse(next.clientPort());
             return new Entry(name, next, own, origin, unfinished);
         }
     }
 
-    /** A change of the membership, recorded before it is begun, so that it can be finished after a crash. */
+    /** A membership change, recorded in advance so that it can be completed after a crash. */
     sealed interface Unfinished {
-        /** The member must be added, and started until it serves. */
+        /** The member must be added and started, and become ready. */
         record Joining() implements Unfinished {}
 
-        /**
-         * The member must be removed and forgotten.
-         *
-         * @param id of the member
-         */
+        /** The member with this ID must be removed from the cluster and from the record. */
         record Leaving(String id) implements Unfinished {}
 
-        /**
-         * The member must be removed, lose its data, and be added again.
-         *
-         * @param id of the member that is removed
-         */
+        /** The member with this ID must be removed, have its data deleted, and be added again. */
         record Wiping(String id) implements Unfinished {}
     }
 
@@ -114,22 +101,20 @@ record ClusterRecord(List<Entry> members, OptionalInt basePort, ClusterSettings 
         }
     }
 
-    /** A cluster whose members have the node's defaults. */
+    /** Creates a record with default settings. */
     ClusterRecord(List<Entry> members, OptionalInt basePort) {
         this(members, basePort, ClusterSettings.NONE);
     }
 
-    /** The same without a wished base port. */
     ClusterRecord(List<Entry> members) {
         this(members, OptionalInt.empty());
     }
 
-    /** A cluster that all of these members found. */
+    /** Returns the record of a new cluster with the given initial members. */
     static ClusterRecord founding(Map<String, MemberPorts> ports) {
         return founding(ports, OptionalInt.empty());
     }
 
-    /** The same with a wished base port. */
     static ClusterRecord founding(Map<String, MemberPorts> ports, OptionalInt basePort) {
         List<Entry> members = new ArrayList<>();
         ports.forEach((name, chosen) -> members.add(new Entry(name, chosen, Origin.FOUNDER)));
@@ -143,7 +128,7 @@ record ClusterRecord(List<Entry> members, OptionalInt basePort, ClusterSettings 
         return ports;
     }
 
-    /** The same ports, with the client ports that the members take whenever those are free. */
+    /** Returns each member's preferred client port and its peer port, by name. */
     SequencedMap<String, MemberPorts> ownPorts() {
         SequencedMap<String, MemberPorts> ports = new LinkedHashMap<>();
         members.forEach(member -> ports.put(
@@ -152,7 +137,6 @@ record ClusterRecord(List<Entry> members, OptionalInt basePort, ClusterSettings 
         return ports;
     }
 
-    /** The same members on the ports of this plan. */
     ClusterRecord withPorts(PortPlan plan) {
         return new ClusterRecord(
                 members.stream()
@@ -162,7 +146,6 @@ record ClusterRecord(List<Entry> members, OptionalInt basePort, ClusterSettings 
                 settings);
     }
 
-    /** The same members with other settings. */
     ClusterRecord with(ClusterSettings next) {
         return new ClusterRecord(members, basePort, next);
     }
@@ -175,7 +158,7 @@ record ClusterRecord(List<Entry> members, OptionalInt basePort, ClusterSettings 
         return chosen;
     }
 
-    /** This cluster with one more member at the end, or with a new entry for a member that it has. */
+    /** Returns a copy in which the entry replaces the one with the same name, or is appended if there is none. */
     ClusterRecord with(Entry member) {
         List<Entry> next = new ArrayList<>(members);
         next.replaceAll(m -> m.name().equals(member.name()) ? member : m);
@@ -186,9 +169,9 @@ record ClusterRecord(List<Entry> members, OptionalInt basePort, ClusterSettings 
     }
 
     /**
-     * The entry of one member.
+     * Returns the entry of the named member.
      *
-     * @throws NoSuchElementException when no member has this name
+     * @throws NoSuchElementException if there is no such member
      */
     Entry entry(String name) {
         return members.stream()
@@ -205,13 +188,13 @@ record ClusterRecord(List<Entry> members, OptionalInt basePort, ClusterSettings 
                 .findFirst();
     }
 
-    /** This cluster without a member; the last one must stay. */
+    /** Returns a copy without the named member, which must not be the only one. */
     ClusterRecord without(String name) {
         return new ClusterRecord(
                 members.stream().filter(member -> !member.name().equals(name)).toList(), basePort, settings);
     }
 
-    /** The first name of the row etcd1, etcd2, … that is free. */
+    /** Returns the first unused name of etcd1, etcd2, and so on. */
     String nextName() {
         int place = 0;
         while (has(ClusterSpec.memberName(place))) {

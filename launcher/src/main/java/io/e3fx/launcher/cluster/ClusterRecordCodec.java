@@ -9,7 +9,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalInt;
 
-/** {@link ClusterRecord} as JSON that a person can read and repair. */
+/** Converts a {@link ClusterRecord} to and from JSON that can be repaired by hand. */
 final class ClusterRecordCodec {
 
     private static final int FORMAT = 1;
@@ -47,9 +47,10 @@ final class ClusterRecordCodec {
     }
 
     /**
-     * Reads what {@link #render} wrote; throws {@link IOException} or {@link IllegalArgumentException} for other texts.
+     * Parses the output of {@link #render}. Throws {@link IOException} or {@link IllegalArgumentException} if the text
+     * is malformed.
      *
-     * @throws ClusterException if the format is newer
+     * @throws ClusterException if a newer version wrote the text
      */
     static ClusterRecord parse(String text) throws IOException, ClusterException {
         JsonObject json = JsonObject.parse(text);

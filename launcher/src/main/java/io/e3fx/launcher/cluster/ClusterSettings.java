@@ -7,12 +7,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The settings that all members of a cluster start with. Immutable.
+ * The settings shared by all members of a cluster. Immutable.
  *
- * @param token tells the cluster from others with the same ports, also from earlier clusters in the same folder; absent in
- *     clusters of earlier versions, which have the node's default
- * @param hostWhitelist host names that requests may ask for, separated by commas; absent: the node's default
- * @param memory absent: the default of {@link NodeRuntime}
+ * @param token distinguishes the cluster from others on the same ports, including earlier clusters in the same
+ *     directory; empty for clusters of older versions, which use the node's default
+ * @param hostWhitelist the comma-separated host names accepted in requests; empty for the node's default
+ * @param memory empty for the default of {@link NodeRuntime}
  */
 public record ClusterSettings(Optional<String> token, Optional<String> hostWhitelist, Optional<MemberMemory> memory) {
 
@@ -21,14 +21,14 @@ public record ClusterSettings(Optional<String> token, Optional<String> hostWhite
 
     private static final int TOKEN_BYTES = 8;
 
-    /** The same settings with a new token, for a cluster that is being founded. */
+    /** Returns a copy with a random token, for a new cluster. */
     ClusterSettings founding() {
         byte[] random = new byte[TOKEN_BYTES];
         new SecureRandom().nextBytes(random);
         return new ClusterSettings(Optional.of("e3fx-" + HexFormat.of().formatHex(random)), hostWhitelist, memory);
     }
 
-    /** These settings, with those that the spec names replaced. */
+    /** Returns a copy overridden by the values that are present in the spec. */
     ClusterSettings changedBy(ClusterSpec spec) {
         return new ClusterSettings(
                 token,
@@ -40,7 +40,7 @@ public record ClusterSettings(Optional<String> token, Optional<String> hostWhite
         return new ClusterSettings(token, hostWhitelist, size);
     }
 
-    /** The members' flags. */
+    /** Returns the command-line flags that apply these settings to a member. */
     List<String> flags() {
         List<String> flags = new ArrayList<>();
         token.ifPresent(text -> flags.addAll(List.of("--initial-cluster-token", text)));

@@ -10,16 +10,15 @@ import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
- * The wishes of a caller who opens a cluster. Where there is no wish, an existing cluster stays as it is, and a new one is as
- * people expect of etcd. Immutable.
+ * The settings requested when opening a cluster. An empty value leaves an existing cluster unchanged, and selects the
+ * default for a new one. Immutable.
  *
- * @param members how many: 1, 3, 5 or 7, since an even number fails no later than the odd one below it; 3 for a new cluster
- *     without a wish
- * @param basePort the first member's client port; each peer port is one above its client port, each next member ten above the
- *     last; without it members of a new cluster have the ports of every etcd example
- * @param hostWhitelist host names that requests may ask for, separated by commas; also changes an existing cluster
- * @param memory also changes an existing cluster
- * @param from the snapshot that a new cluster begins with; without it the cluster begins empty
+ * @param members 1, 3, 5 or 7 (default 3); an even size tolerates no more failures than the next smaller size
+ * @param basePort the first member's client port; client ports are ten apart, and each peer port is one above its
+ *     client port; the default is the ports used in etcd's examples
+ * @param hostWhitelist the comma-separated host names accepted in requests; also applies to an existing cluster
+ * @param memory the heap size of each member; also applies to an existing cluster
+ * @param from the snapshot to restore into a new cluster, which otherwise starts empty
  */
 public record ClusterSpec(
         OptionalInt members,
@@ -34,16 +33,16 @@ public record ClusterSpec(
     private static final int MAX_PORT = 65_535;
     private static final int MIN_PORT = 1024;
 
-    /** The ports of etcd's examples, and more in the same steps; no port above the sixth is left for the seventh member. */
+    /** The ports of etcd's examples, continued in steps of 10,000. The seventh wraps around to stay a valid port. */
     private static final List<Integer> USUAL_CLIENT_PORTS = List.of(2379, 22379, 32379, 42379, 52379, 62379, 12379);
 
-    /** No wish: an existing cluster as it is, or three members on the ports of every etcd example. */
+    /** Opens an existing cluster unchanged, or creates three members on the default ports. */
     public static final ClusterSpec ANY = new ClusterSpec(OptionalInt.empty(), OptionalInt.empty());
 
     /**
-     * Checks the wish.
+     * Validates the member count and the base port.
      *
-     * @throws IllegalArgumentException with one line for the user
+     * @throws IllegalArgumentException with a one-line message for the user
      */
     public ClusterSpec {
         if (members.isPresent() && !SIZES.contains(members.getAsInt())) {
@@ -58,25 +57,23 @@ public record ClusterSpec(
         }
     }
 
-    /** A wish for members and ports alone. */
     public ClusterSpec(OptionalInt members, OptionalInt basePort) {
         this(members, basePort, Optional.empty(), Optional.empty(), Optional.empty());
     }
 
-    /** A wish for this number of members and this base port. */
     public static ClusterSpec of(int members, int basePort) {
         return new ClusterSpec(OptionalInt.of(members), OptionalInt.of(basePort));
     }
 
-    /** The same with this memory; empty leaves it as it is. */
+    /** Returns a copy that requests the given heap size, or no change if it is empty. */
     public ClusterSpec withMemory(Optional<MemberMemory> size) {
         return new ClusterSpec(members, basePort, hostWhitelist, size, from);
     }
 
     /**
-     * Checks the file that the cluster is to start from, if there is one, before anything is created or deleted.
+     * Validates the snapshot to restore, if any. Call this before creating or deleting anything.
      *
-     * @throws ClusterException with a line for the user
+     * @throws ClusterException with a message for the user
      */
     public void checkSnapshot() throws ClusterException, InterruptedException {
         if (from.isPresent()) {
@@ -94,10 +91,10 @@ public record ClusterSpec(
     }
 
     /**
-     * The base port and the wished ports of a new cluster.
+     * Returns the record for a new cluster, with the requested ports.
      *
-     * @param remembered the record of a cluster that has no data any more
-     * @throws ClusterException when the base port leaves no room for the members
+     * @param remembered the record left by an earlier cluster whose data was deleted
+     * @throws ClusterException if the base port is too high for the number of members
      */
     ClusterRecord founding(Optional<ClusterRecord> remembered) throws ClusterException {
         int before = remembered.map(cluster -> cluster.members().size()).orElse(USUAL_SIZE);
@@ -114,7 +111,7 @@ public record ClusterSpec(
         return ClusterRecord.founding(wantedPorts(names, base), base);
     }
 
-    /** Whether this cluster has the wished base port, or none is wished. */
+    /** Returns whether the cluster has the requested base port, or none was requested. */
     boolean isWhereWished(ClusterRecord cluster) {
         if (basePort.isEmpty() || basePort.equals(cluster.basePort())) {
             return true;
@@ -152,7 +149,7 @@ public record ClusterSpec(
         return row;
     }
 
-    /** The ports of every etcd example, for a new cluster without a wish. */
+    /** Returns the default ports of a new three-member cluster, as in etcd's examples. */
     static SequencedMap<String, MemberPorts> usualPorts() {
         return usualPorts(usualNames(USUAL_SIZE));
     }
@@ -168,8 +165,8 @@ public record ClusterSpec(
     }
 
     /**
-     * The wished ports of one more member: the usual ones of its name where the others have theirs, else ten above the last
-     * member's.
+     * Returns the preferred ports of an additional member: the defaults for its name if all other members use theirs,
+     * and otherwise the last member's ports plus ten.
      */
     static MemberPorts wantedBeside(SequencedMap<String, MemberPorts> others, String name) {
         for (int place = 0; place < USUAL_CLIENT_PORTS.size(); place++) {
@@ -197,8 +194,8 @@ public record ClusterSpec(
     }
 
     /**
-     * The own client port of a member whose record, of an earlier version, lacks it. The peer port tells it, where that is a
-     * usual one, because busy ports were shifted by tens.
+     * Infers the preferred client port for a record of an older version, which lacks it. Busy ports were shifted by
+     * multiples of ten, so a default peer port identifies the original client port.
      */
     static int ownClientPort(MemberPorts ports) {
         int usual = ports.peerPort() - 1;
@@ -206,7 +203,7 @@ public record ClusterSpec(
         return isShifted && USUAL_CLIENT_PORTS.contains(usual) ? usual : ports.clientPort();
     }
 
-    /** The name of the member at this place, counted from 0. */
+    /** Returns the default name of the member at the given zero-based index. */
     static String memberName(int place) {
         return "etcd" + (place + 1);
     }

@@ -5,31 +5,24 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * A cluster at one moment, as it looks from outside. Immutable.
+ * The state of a cluster at one moment, as any process can observe it. Immutable.
  *
- * @param layout its members and their ports
- * @param keeping what keeps its members running
- * @param ownerPid the process that owns it, where that is known
- * @param members in the order in which they came
+ * @param ownerPid the PID of the owner process, if known
+ * @param members in the order in which they were added
  */
 public record ClusterStatus(ClusterLayout layout, Keeping keeping, OptionalLong ownerPid, List<Sighted> members) {
 
-    /** What keeps the members of a cluster running. */
+    /** Whether a cluster has an owner process, which determines the lifetime of its members. */
     public enum Keeping {
-        /** A process owns the cluster, and ends its members when it ends itself. */
+        /** A process owns the cluster and stops the members when it exits. */
         OWNED,
-        /** No process: the members are marked to stay without an owner. */
+        /** There is no owner, and the members keep running without one. */
         DETACHED,
-        /** No process. Members that still run have just lost their owner. */
+        /** There is no owner. Any members that are still running have just been orphaned. */
         NONE
     }
 
-    /**
-     * One member.
-     *
-     * @param member its name, ports and files
-     * @param state what its process does
-     */
+    /** A member's layout and the state of its process. */
     public record Sighted(MemberLayout member, ProcessState state) {}
 
     public ClusterStatus {
@@ -41,7 +34,7 @@ public record ClusterStatus(ClusterLayout layout, Keeping keeping, OptionalLong 
         return members.stream().anyMatch(member -> member.state().processId().isPresent());
     }
 
-    /** How many members run. */
+    /** Counts the members that are running and not paused. */
     public Quorum quorum() {
         long awake = members.stream()
                 .filter(seen -> seen.state() instanceof ProcessState.Up)
@@ -49,7 +42,6 @@ public record ClusterStatus(ClusterLayout layout, Keeping keeping, OptionalLong 
         return new Quorum(members.size(), (int) awake);
     }
 
-    /** One member; absent when none has this name. */
     public Optional<Sighted> member(String name) {
         return members.stream()
                 .filter(seen -> seen.member().name().equals(name))

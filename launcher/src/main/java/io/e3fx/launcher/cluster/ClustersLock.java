@@ -10,22 +10,22 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * A lock on all clusters of a folder. A process holds it while it chooses ports that no other cluster has, and while a
- * cluster gets its owner or is deleted. Confined to the thread that took it.
+ * An inter-process lock on the directory of all clusters. It is held while assigning ports, taking ownership of a
+ * cluster, or deleting one. Confined to the thread that acquired it.
  */
 final class ClustersLock implements AutoCloseable {
 
     /** No cluster can have this name. */
     private static final String FILE = ".lock";
 
-    /** Others hold the lock for some milliseconds; longer while they delete the data of a cluster. */
+    /** The lock is normally held for milliseconds, but longer while a cluster is being deleted. */
     private static final Duration DEADLINE = Duration.ofSeconds(15);
 
     private static final Duration PAUSE = Duration.ofMillis(20);
 
     /**
-     * A file lock belongs to the process, not to a thread, and is lost when any channel to its file is closed: so only one
-     * thread opens the file. This static state mirrors that there is one lock for each process.
+     * Ensures that only one thread opens the lock file. It is static because a file lock belongs to the whole process,
+     * and is released when any channel to the file is closed.
      */
     private static final ReentrantLock IN_THIS_PROCESS = new ReentrantLock(true);
 
@@ -36,10 +36,10 @@ final class ClustersLock implements AutoCloseable {
     }
 
     /**
-     * Waits until the lock is free, and takes it.
+     * Acquires the lock, waiting if necessary.
      *
-     * @param clusters the folder of the clusters, which is made if need be
-     * @throws ClusterException when others hold it for too long
+     * @param clusters the directory of all clusters, which is created if it is missing
+     * @throws ClusterException if the wait times out
      */
     static ClustersLock take(Path clusters) throws IOException, ClusterException, InterruptedException {
         return take(clusters, DEADLINE);

@@ -5,7 +5,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Starts a process that the signals of our terminal do not affect. */
+/** Shields a child process from the signals of this process's terminal. */
 final class DetachedProcess {
     /** For systems without setsid, such as macOS. Ignored signals stay ignored across exec, and in the JVM. */
     static final List<String> IGNORING_SIGNALS =
@@ -13,7 +13,7 @@ final class DetachedProcess {
 
     private DetachedProcess() {}
 
-    /** The words to put before a command, which then runs with the same process ID; none on Windows. */
+    /** Returns a command prefix that executes the command under the same PID. Empty on Windows. */
     static List<String> awayFrom() {
         return Stream.of(List.of("/usr/bin/setsid"), IGNORING_SIGNALS)
                 .filter(words -> Files.isExecutable(Path.of(words.getFirst())))

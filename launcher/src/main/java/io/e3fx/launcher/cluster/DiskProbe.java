@@ -9,18 +9,18 @@ import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.Arrays;
 
-/** Measures how long a small forced write takes, for which a member's log waits. */
+/** Measures the latency of a small write with fsync, which every append to a member's Raft log incurs. */
 final class DiskProbe {
 
     private static final int WRITES = 20;
     private static final int WRITE_BYTES = 4096;
 
-    /** Few writes are enough to know a slow disk. */
+    /** Limits the duration of the probe; a few writes are enough to detect a slow disk. */
     private static final Duration LONG_ENOUGH = Duration.ofSeconds(3);
 
     private DiskProbe() {}
 
-    /** The median of some writes to a file of this folder, which is deleted. */
+    /** Returns the median latency of several synced writes to a temporary file in the directory. */
     static Duration medianOfForcedWrites(Path folder) throws IOException {
         Path file = Files.createTempFile(folder, ".disk-", ".tmp");
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {

@@ -9,45 +9,45 @@ import java.util.OptionalInt;
 import java.util.Set;
 
 /**
- * Decides which members wait for space on their disk, and when to try each again. A full disk may have no room for a member's
- * last words, either, so any member that ended while there was no space counts. Thread-safe.
+ * Tracks the members that are waiting for disk space, and schedules their restarts. A member may be unable to log why
+ * it exited, so any member that crashed while the disk was full is included. Thread-safe.
  */
 final class DiskSpaceWait {
 
-    /** Enough for a file of the log and a snapshot of a small state. */
+    /** Enough for one Raft log segment and a small snapshot. */
     static final long ENOUGH_BYTES = 64L << 20;
 
     /**
-     * The pause before the first try. A member that ends again although the disk seems to have space, as with a quota, is
-     * tried less and less often.
+     * The delay before the first restart. It doubles whenever the member exits again although the disk seems to have
+     * space, as can happen with a disk quota.
      */
     static final Duration FIRST_PAUSE = Duration.ofSeconds(2);
 
     static final Duration LONGEST_PAUSE = Duration.ofMinutes(1);
 
-    /** What Linux, macOS and Windows say of a full disk. */
+    /** The error messages for a full disk on Linux, macOS and Windows. */
     private static final Set<String> DISK_FULL =
             Set.of("No space left on device", "Disk quota exceeded", "There is not enough space on the disk");
 
-    /** 128 and the number of SIGKILL: a person wanted the end. */
+    /** 128 + SIGKILL: the member was killed deliberately. */
     private static final OptionalInt KILLED = OptionalInt.of(137);
 
     /**
-     * A member that ended for lack of space.
+     * The restart schedule of a member that ran out of disk space.
      *
-     * @param isWaiting whether it is to be started when there is space; otherwise it was started, and may end again
-     * @param nextNanos when it may be tried, on the clock of {@link System#nanoTime}
-     * @param pause before the try after that
+     * @param isWaiting true while the restart is pending; false once the member was restarted and may fail again
+     * @param nextNanos the earliest time of the restart, as a {@link System#nanoTime} value
+     * @param pause the delay to use after the next failure
      */
     private record Try(boolean isWaiting, long nextNanos, Duration pause) {}
 
     private final Map<String, Try> tries = new HashMap<>();
 
     /**
-     * Notes an event.
+     * Updates the schedule after an event.
      *
-     * @param usableBytes on the disk, when a member has just ended
-     * @return whether a member waits for space since then
+     * @param usableBytes the free disk space at the time of the event
+     * @return whether the event left a member waiting for space
      */
     synchronized boolean note(ClusterEvent event, long usableBytes, long nowNanos) {
         switch (event) {
@@ -58,7 +58,7 @@ final class DiskSpaceWait {
                 tries.put(died.member(), new Try(true, nowNanos + pause.toNanos(), longer(pause)));
                 return true;
             }
-            // A user who stops, removes or starts the member has taken over.
+            // A manual stop, removal or start cancels the automatic restart.
             case ClusterEvent.Stopped stopped -> tries.remove(stopped.member());
             case ClusterEvent.Removed removed -> tries.remove(removed.member());
             case ClusterEvent.Wiped wiped -> tries.remove(wiped.member());

@@ -4,8 +4,8 @@ import java.time.Duration;
 import java.util.NoSuchElementException;
 
 /**
- * The regular work of an owner: keeps the members' logs small, and starts members again that ended because their disk was
- * full. A virtual thread of its own, from start to close.
+ * The owner's periodic tasks: rotates the members' logs, and restarts members that ran out of disk space. Runs on its
+ * own virtual thread until closed.
  */
 final class Housekeeping implements AutoCloseable {
 
@@ -28,7 +28,7 @@ final class Housekeeping implements AutoCloseable {
         thread.interrupt();
     }
 
-    /** Notes how a member ended. */
+    /** Schedules a restart if the event shows that a member ran out of disk space. */
     void note(ClusterEvent event) {
         if (event instanceof ClusterEvent.WaitingForSpace) {
             return;
@@ -59,7 +59,7 @@ final class Housekeeping implements AutoCloseable {
         try {
             cluster.start(member);
         } catch (ClusterException _) {
-            // The member's status says why.
+            // The member's status reports the cause.
         } catch (NoSuchElementException _) {
             // The member was removed just now.
         }

@@ -18,12 +18,12 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * A cluster as it is on the disk, whatever process owns it, or none. Looking at it changes nothing. Immutable; its answers
- * are those of the moment.
+ * A handle to a cluster on disk, which may be owned by any process or by none. Queries have no side effects and always
+ * read the current state. Immutable.
  */
 public final class KnownCluster {
 
-    /** How long an owner may take to give up its cluster after the order to go down. */
+    /** How long an owner may take to release its cluster after a {@code down} command. */
     private static final Duration FAREWELL = Duration.ofSeconds(5);
 
     private static final Duration PAUSE = Duration.ofMillis(50);
@@ -34,24 +34,23 @@ public final class KnownCluster {
     private static final String NOTHING_RAN =
             "no members were running; the cluster is now marked as stopped, and its data is kept";
 
-    /** How much of a cluster goes. */
+    /** How much of a cluster to delete. */
     public enum Extent {
-        /** Keys, members' identities and logs; its size and ports stay, unless their file is damaged. */
+        /** Keys, member identities and logs. The member count and ports are preserved, unless their file is corrupt. */
         DATA,
-        /** The whole folder: the cluster is not known any more. */
+        /** The whole directory, so that the cluster no longer exists. */
         EVERYTHING
     }
 
     private final Path folder;
     private final ClusterFiles files;
 
-    /** The cluster of this folder, whether there is one or not. */
+    /** Creates a handle for the directory, which need not contain a cluster. */
     public KnownCluster(Path folder) {
         this.folder = folder;
         this.files = new ClusterFiles(folder);
     }
 
-    /** The name that people use for it. */
     public String name() {
         return String.valueOf(folder.getFileName());
     }
@@ -60,15 +59,14 @@ public final class KnownCluster {
         return folder;
     }
 
-    /** Whether the cluster was ever founded. */
     public boolean exists() {
         return files.exists();
     }
 
     /**
-     * The state of the cluster and its members at the moment.
+     * Reads the current state of the cluster and its members.
      *
-     * @throws ClusterException when it does not exist, or its file is damaged
+     * @throws ClusterException if the cluster does not exist or its file is corrupt
      */
     public ClusterStatus look() throws ClusterException {
         ClusterRecord record = files.record().orElseThrow(() -> new ClusterException("the cluster does not exist"));
@@ -108,10 +106,11 @@ public final class KnownCluster {
     }
 
     /**
-     * Has an order carried out: by the cluster's owner, or, if the cluster is detached, by becoming its owner for that long.
+     * Sends a command to the cluster's owner. If the cluster is detached, takes ownership temporarily and executes the
+     * command in this process.
      *
-     * @return the result, as a sentence for the user
-     * @throws ClusterException when it was not possible, also because the cluster does not run
+     * @return a description of the result for the user
+     * @throws ClusterException if the command fails or the cluster is not running
      */
     public String give(Order order, NodeRuntime runtime) throws ClusterException, InterruptedException {
         if (order instanceof Order.Lead(var member)) {
@@ -135,7 +134,7 @@ public final class KnownCluster {
         return takeOver(order, runtime);
     }
 
-    /** Becomes the owner for as long as the order takes. Where nothing runs only a start is possible. */
+    /** Takes ownership for the duration of the command. If no member is running, only a start is allowed. */
     private String takeOver(Order order, NodeRuntime runtime) throws ClusterException, InterruptedException {
         Set<String> starting = Set.of();
         if (order instanceof Order.Start(var members)) {
@@ -145,7 +144,7 @@ public final class KnownCluster {
         }
         try (LocalCluster cluster = LocalCluster.takeOver(folder, starting, runtime)) {
             if (!cluster.isKeptRunning()) {
-                // All members were killed; those that the order starts are to stay, too.
+                // The detached marker was cleared because all members had been killed. Restore it.
                 cluster.keepRunning();
             }
             return cluster.orders().carryOut(order);
@@ -159,10 +158,10 @@ public final class KnownCluster {
     }
 
     /**
-     * Saves all that a running cluster holds in a file, from which another one can be founded.
+     * Saves the data of a running cluster to a file from which a new cluster can be bootstrapped.
      *
-     * @param target replaced when the copy is complete
-     * @throws ClusterException with a line for the user: no member has all that was committed, or the file cannot be written
+     * @param target replaced atomically
+     * @throws ClusterException if no member has all committed data, or the file cannot be written
      */
     public void save(Path target) throws ClusterException, InterruptedException {
         SavedCluster saved = snapshot();
@@ -220,10 +219,10 @@ public final class KnownCluster {
     }
 
     /**
-     * Deletes the cluster's data; does nothing if there is none.
+     * Deletes the cluster's data, if any.
      *
-     * @throws ClusterInUseException when it has an owner
-     * @throws ClusterException when it runs, or a file cannot be deleted
+     * @throws ClusterInUseException if the cluster has an owner
+     * @throws ClusterException if the cluster is running, or a file cannot be deleted
      */
     public void wipe(Extent extent) throws ClusterException, InterruptedException {
         if (!Files.isDirectory(folder)) {
@@ -249,8 +248,8 @@ public final class KnownCluster {
     }
 
     /**
-     * Deletes the folder, the lock's own file last, while no process can become the owner: a later one founds a cluster of
-     * its own.
+     * Deletes the lock file and the directory while no other process can take ownership. A process that comes later
+     * creates a new cluster.
      */
     private void deleteFolder(FileChannel own) throws IOException, ClusterException, InterruptedException {
         try (ClustersLock _ = ClustersLock.take(files.clusters())) {
@@ -268,7 +267,7 @@ public final class KnownCluster {
         }
     }
 
-    /** The ports of its members; none when there is no such cluster, or its file is damaged. */
+    /** Returns the members' ports, or an empty list if the cluster does not exist or its file is corrupt. */
     List<MemberPorts> ports() {
         try {
             return files.record().stream()
@@ -279,14 +278,14 @@ public final class KnownCluster {
         }
     }
 
-    /** Where clients reach its members, or those of a new cluster as long as these ports are free. */
+    /** Returns the members' client endpoints, or the default endpoints if the cluster does not exist yet. */
     public List<Endpoint> endpoints() {
         List<MemberPorts> known = ports();
         return (known.isEmpty() ? ClusterSpec.usualPorts().values() : known)
                 .stream().map(MemberPorts::endpoint).toList();
     }
 
-    /** The size of all its files; files that come and go meanwhile do not count. */
+    /** Returns the total size of the cluster's files. Files created or deleted during the scan may be missed. */
     public long sizeBytes() {
         try (Stream<Path> all = Files.walk(folder)) {
             return all.mapToLong(KnownCluster::fileBytes).sum();
@@ -309,7 +308,7 @@ public final class KnownCluster {
         };
     }
 
-    /** Stops detached members, and paused ones that have lost their owner. Writes no file, so it works on a full disk. */
+    /** Stops detached members and paused orphans. Writes no file, so it works on a full disk. */
     private String stopWithoutOwner() throws ClusterException, InterruptedException {
         try (FileChannel _ = ClusterOpening.lock(files)) {
             List<ProcessHandle> running = files.runningProcesses();
@@ -323,8 +322,8 @@ public final class KnownCluster {
     }
 
     /**
-     * Waits until the owner has given the cluster up, so that the next command finds it without one. A program that stays
-     * open, such as the app, may keep it.
+     * Waits briefly for the owner to release the cluster, so that the next command finds it unowned. A long-running
+     * owner, such as the app, may not release it.
      */
     private void awaitFarewell() throws InterruptedException {
         long end = System.nanoTime() + FAREWELL.toNanos();

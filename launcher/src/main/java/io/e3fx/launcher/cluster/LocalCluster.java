@@ -21,13 +21,14 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * The members of a cluster on this machine, each a process of its own, with data that stays from one start to the next.
- * Thread-safe.
+ * A cluster on this machine, with one process per member and persistent data. Thread-safe.
  *
- * <p>The process that opens a cluster owns it until {@link #close()}; a second owner is refused. When the owner's process
- * ends in any way, the members end within seconds. A cluster that is marked to stay ({@link #keepRunning}) lives on, and the
- * next owner takes its members over; an owner that finds none drops the mark. Peer ports are chosen when the cluster is
- * founded and stay. A busy client port gives way to another one until it is free at a later opening.
+ * <p>The process that opens a cluster is its exclusive owner until {@link #close()}. If the owner exits for any reason,
+ * the members exit within seconds. The members of a detached cluster ({@link #keepRunning}) keep running instead, and
+ * the next owner adopts them; an owner that finds no running member clears the detached marker.
+ *
+ * <p>Peer ports are fixed when the cluster is created. A client port that is in use is replaced by another one, and
+ * restored when the cluster is next opened with that port free.
  */
 public final class LocalCluster implements AutoCloseable {
 
@@ -49,7 +50,7 @@ public final class LocalCluster implements AutoCloseable {
     private final AtomicBoolean closed = new AtomicBoolean();
     private volatile boolean stopsInAnyCase;
 
-    // Guarded by members; a layout is read without it.
+    // Guarded by members; layout may be read without the lock.
     private final SequencedMap<String, NodeProcess> members = new LinkedHashMap<>();
     private ClusterRecord record;
     private volatile ClusterLayout layout;
@@ -74,14 +75,13 @@ public final class LocalCluster implements AutoCloseable {
     }
 
     /**
-     * Becomes the owner of the cluster in this folder, founding it with three members if it is not there, and chooses its
-     * ports. It starts no process, but takes over those that an earlier owner has left running.
+     * Takes ownership of a cluster and assigns its ports, creating it with three members if it does not exist. Starts
+     * no processes, but adopts any that a previous owner left running.
      *
-     * @param folder everything of the cluster, see {@link ClusterHome#folder}
-     * @param runtime the Java and the jars of the members' processes
-     * @param listener hears what happens, from the ports on
-     * @throws ClusterInUseException when it has an owner
-     * @throws ClusterException when a port or the folder cannot be used
+     * @param folder the cluster's directory; see {@link ClusterHome#folder}
+     * @param listener receives all events, beginning with the port assignments
+     * @throws ClusterInUseException if the cluster already has an owner
+     * @throws ClusterException if a port or the directory cannot be used
      */
     public static LocalCluster open(Path folder, NodeRuntime runtime, ClusterListener listener)
             throws ClusterException, InterruptedException {
@@ -89,16 +89,16 @@ public final class LocalCluster implements AutoCloseable {
     }
 
     /**
-     * The same with a wish.
+     * Takes ownership of a cluster, creating it with the given settings if it does not exist.
      *
-     * @param wish the settings of a new cluster; an existing one must have them
+     * @param wish the settings for a new cluster; an existing cluster must be compatible with them
      */
     public static LocalCluster open(Path folder, ClusterSpec wish, NodeRuntime runtime, ClusterListener listener)
             throws ClusterException, InterruptedException {
         return open(folder, ClusterOpening.of(folder, wish), runtime, listener);
     }
 
-    /** The same for a cluster that is marked to stay; only the ports of members that are to be started are chosen. */
+    /** Takes ownership of a detached cluster. Assigns ports only to the members in {@code starting}. */
     static LocalCluster takeOver(Path folder, Set<String> starting, NodeRuntime runtime)
             throws ClusterException, InterruptedException {
         return open(folder, ClusterOpening.takeOver(folder, starting), runtime, _ -> {});
@@ -119,7 +119,7 @@ public final class LocalCluster implements AutoCloseable {
     private void begin() throws IOException {
         try {
             if (opening.found().isEmpty()) {
-                // The members that were to stay have ended in another way, with the system perhaps.
+                // Any detached members are gone, perhaps because of a reboot.
                 opening.files().unmarkToStay();
             }
             opening.shifts().forEach(this::happened);
@@ -130,22 +130,21 @@ public final class LocalCluster implements AutoCloseable {
             leaderWatch.start();
             housekeeping.start();
         } catch (IOException | RuntimeException e) {
-            // No member was started, and the members that were found are to stay.
+            // No member was started, and adopted members are detached, so closing stops nothing.
             close();
             throw e;
         }
     }
 
-    /** The folder, members and settings at the moment. */
     public ClusterLayout layout() {
         return layout;
     }
 
     /**
-     * Starts every member that does not run, unless it was never added. Does not wait: see {@link #awaitReady}. A member that
-     * cannot start does not stop the others; its status says why.
+     * Starts all stopped members, except those that have not joined the cluster yet. Does not wait; see {@link
+     * #awaitReady}. If a member fails to start, its status reports the cause and the others still start.
      *
-     * @throws ClusterException when the cluster is closed, also meanwhile
+     * @throws ClusterException if the cluster is closed before or during the call
      */
     public void start() throws ClusterException {
         for (NodeProcess process : all()) {
@@ -156,12 +155,15 @@ public final class LocalCluster implements AutoCloseable {
     }
 
     /**
-     * Waits until all members serve that can, however long it takes. When so many have failed that the others are no
-     * majority, it waits until those have answered. {@link #quorum} and {@link #status} show the result. Then it finishes a
-     * change of the members that a crash cut off; {@link ClusterEvent.ChangeUnfinished} reports one that cannot be finished.
+     * Waits until every member is ready or has failed. If too few are running for a quorum, waits only until they
+     * respond. {@link #quorum} and {@link #status} report the result.
      *
-     * @param patience how long members that serve wait for the others
-     * @throws ClusterException when none runs, with a line for each that says why; or when the cluster is closed meanwhile
+     * <p>Then completes any membership change that a crash interrupted, and emits {@link ClusterEvent.ChangeUnfinished}
+     * if that fails.
+     *
+     * @param patience how long to wait for the remaining members once one is ready; until then there is no timeout
+     * @throws ClusterException if no member is running, with one line per member; or if the cluster is closed during
+     *     the wait
      */
     public void awaitReady(Duration patience) throws ClusterException, InterruptedException {
         List<NodeProcess> settled = new ArrayList<>(all());
@@ -183,23 +185,23 @@ public final class LocalCluster implements AutoCloseable {
         changes.finishAll();
     }
 
-    /** Deletes the initial snapshot, once each founder has data of its own. */
+    /** Deletes the initial snapshot once all initial members have restored it. */
     private void dropInitialSnapshot() {
         if (all().stream().allMatch(NodeProcess::isServing)) {
             try {
                 Files.deleteIfExists(opening.files().initialSnapshot());
             } catch (IOException _) {
-                // The file only takes room; the next start tries again.
+                // The file only wastes space; the next start tries again.
             }
         }
     }
 
-    /** Waits for members that were started, within these times. */
+    /** Waits for the given members to become ready, fail or time out. */
     void awaitStart(List<NodeProcess> started, Duration patience, Duration deadline) throws InterruptedException {
         new StartWait(started, this::quorum, this::happened).await(patience, deadline);
     }
 
-    /** Where clients reach the members that run now. */
+    /** Returns the client endpoints of the members that are running and not paused. */
     public List<Endpoint> endpoints() {
         return all().stream()
                 .filter(NodeProcess::isAwake)
@@ -207,7 +209,7 @@ public final class LocalCluster implements AutoCloseable {
                 .toList();
     }
 
-    /** How many members run now. */
+    /** Counts the members that are running and not paused. */
     public Quorum quorum() {
         List<NodeProcess> now = all();
         return new Quorum(
@@ -215,27 +217,25 @@ public final class LocalCluster implements AutoCloseable {
     }
 
     /**
-     * Starts one member that does not run; its status says whether that was possible.
+     * Starts the member unless it is running. A failure to start is reported in its status.
      *
-     * @throws ClusterException when the cluster is closed
-     * @throws NoSuchElementException when no member has this name
+     * @throws ClusterException if the cluster is closed
+     * @throws NoSuchElementException if there is no such member
      */
     public void start(String member) throws ClusterException {
         member(member).start();
     }
 
-    /** What the process of one member is doing. */
     public ProcessState status(String member) {
         return member(member).status();
     }
 
-    /** The command by which a person would start this member by hand. */
+    /** Returns the command line that starts the member manually. */
     public NodeCommand command(String member) {
         ClusterLayout now = layout;
         return NodeCommand.of(runtime, now, now.member(member));
     }
 
-    /** The changes of the members. */
     MemberChanges changes() {
         return changes;
     }
@@ -246,27 +246,28 @@ public final class LocalCluster implements AutoCloseable {
     }
 
     /**
-     * Returns when the cluster was ordered down and its members are gone, while it still has its owner; also when it is
-     * closed.
+     * Waits until a {@code down} command has stopped all members, or the cluster is closed. Ownership is retained after
+     * {@code down}.
      */
     public void awaitDown() throws InterruptedException {
         handler.awaitDown();
     }
 
-    /** The same, but returns false when that has not happened in this time. */
+    /** Waits until the cluster is down or closed. Returns false if the timeout expires first. */
     public boolean awaitDown(Duration timeout) throws InterruptedException {
         return handler.awaitDown(timeout);
     }
 
-    /** Stops all members at the same time, and returns when their processes are gone. */
+    /** Stops all members concurrently and waits for their processes to exit. */
     public void stop() throws InterruptedException {
         MembersShutdown.stop(all());
     }
 
     /**
-     * Marks the cluster to stay: its members outlive this owner, until {@link #endWithOwner} or an order to go down.
+     * Detaches the cluster, so that its members outlive this owner. {@link #endWithOwner} or a {@code down} command
+     * reverts this.
      *
-     * @throws ClusterException when the mark cannot be written
+     * @throws ClusterException if the marker file cannot be written
      */
     public void keepRunning() throws ClusterException {
         try {
@@ -276,7 +277,7 @@ public final class LocalCluster implements AutoCloseable {
         }
     }
 
-    /** Takes the mark away: the members end with this owner. */
+    /** Clears the detached marker, so that the members exit with this owner. */
     public void endWithOwner() throws ClusterException {
         try {
             opening.files().unmarkToStay();
@@ -290,20 +291,20 @@ public final class LocalCluster implements AutoCloseable {
         return opening.files().isMarkedToStay();
     }
 
-    /** Gives the cluster up, and stops all members even if it is marked to stay. */
+    /** Stops all members, even if the cluster is detached, and releases ownership. */
     public void stopAndClose() {
         try {
             endWithOwner();
         } catch (ClusterException _) {
-            // The next owner finds no member, and drops the mark.
+            // The next owner finds no running member and clears the marker.
         }
         stopsInAnyCase = true;
         close();
     }
 
     /**
-     * Gives the cluster up: stops all members unless it is marked to stay. No member can be started any more. The listener
-     * hears all earlier events first.
+     * Stops all members, unless the cluster is detached, and releases ownership. Pending events are delivered to the
+     * listener first. No member can be started afterwards.
      */
     @Override
     public void close() {
@@ -332,7 +333,7 @@ public final class LocalCluster implements AutoCloseable {
         }
     }
 
-    /** The processes of the moment, in the members' order. */
+    /** Returns a copy of the list of member processes, in member order. */
     List<NodeProcess> all() {
         synchronized (members) {
             return List.copyOf(members.values());
@@ -360,14 +361,14 @@ public final class LocalCluster implements AutoCloseable {
         }
     }
 
-    /** Records how far the change of a member is. */
+    /** Persists the progress of a membership change. */
     void note(ClusterRecord.Entry entry) throws ClusterException {
         synchronized (members) {
             become(record.with(entry));
         }
     }
 
-    /** Forgets a member, whose process must have ended. */
+    /** Removes a member from the record. Its process must have exited. */
     void forget(String name) throws ClusterException {
         synchronized (members) {
             become(record.without(name));
@@ -388,7 +389,7 @@ public final class LocalCluster implements AutoCloseable {
         layout = changed;
     }
 
-    /** The client that asks the members; its limits are short. */
+    /** Returns the client for health checks, which has short timeouts. */
     V2Client client() {
         return client;
     }
@@ -411,15 +412,15 @@ public final class LocalCluster implements AutoCloseable {
         happened(new ClusterEvent.PortsChosen(member.name(), member.ports()));
     }
 
-    /** Tells the listener of an event, after all earlier ones. */
+    /** Queues an event for in-order delivery to the listener. */
     void happened(ClusterEvent event) {
         table.note(event);
         try {
             deliveries.execute(() -> listener.onEvent(event));
         } catch (RejectedExecutionException _) {
-            // The cluster is closed, and nobody listens.
+            // The cluster is closed, so the event is dropped.
         }
-        // Events that follow from this one come after it.
+        // Called last, so that any resulting events are queued after this one.
         housekeeping.note(event);
     }
 

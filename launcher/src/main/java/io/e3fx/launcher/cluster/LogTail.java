@@ -12,13 +12,13 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Reads a member's log: its last lines, then new ones. When the log has grown, its content moves to an older file; the reader
- * follows that, and misses only what is written in that very moment. Confined to one thread.
+ * Follows a member's log across rotations, like {@code tail -F}. Only lines written during a rotation can be lost.
+ * Confined to one thread.
  */
 public final class LogTail {
     private final String member;
 
-    /** How much is read at a time; a longer line is cut there. */
+    /** An unterminated line is split once it reaches this length. */
     private static final int PIECE_BYTES = 1 << 20;
 
     private final Path file;
@@ -26,7 +26,6 @@ public final class LogTail {
     private long position;
     private byte[] begun = {};
 
-    /** The log of this member. */
     public LogTail(MemberLayout member) {
         this(member.name(), member.logFile());
     }
@@ -37,11 +36,7 @@ public final class LogTail {
         this.older = NodeLog.older(file);
     }
 
-    /**
-     * The last lines so far; {@link #next} continues after them.
-     *
-     * @param most how many
-     */
+    /** Returns up to the given number of lines from the end of the log. {@link #next} continues after them. */
     public List<String> last(int most) throws IOException {
         List<String> lines = new ArrayList<>(next());
         if (lines.size() < most) {
@@ -71,7 +66,7 @@ public final class LogTail {
         }
     }
 
-    /** Keeps the beginning of a line whose end is still to come. */
+    /** Returns the complete lines, and buffers a trailing partial line. */
     private List<String> complete(byte[] news) {
         int end = news.length;
         while (end > 0 && news[end - 1] != '\n') {
@@ -99,10 +94,10 @@ public final class LogTail {
 
     private static byte[] bytes(Path file, long from) throws IOException {
         try (FileChannel channel = FileChannel.open(file)) {
-            // A member's log is emptied at 4 MiB, see NodeLog.
+            // The size fits into an int, because NodeLog rotates the log at 4 MiB.
             ByteBuffer rest = ByteBuffer.allocate((int) Math.max(0, channel.size() - from));
             while (rest.hasRemaining() && channel.read(rest, from + rest.position()) >= 0) {
-                // Reads on until the buffer is full or the file ends.
+                // Read until the buffer is full or the file ends.
             }
             return Arrays.copyOf(rest.array(), rest.position());
         } catch (NoSuchFileException _) {

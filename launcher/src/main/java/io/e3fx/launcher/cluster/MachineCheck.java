@@ -11,22 +11,22 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Checks whether this machine can run a local cluster well. Changes nothing, but writes a small file and deletes it. */
+/** Checks whether this machine meets the requirements of a local cluster. Writes only a small temporary file. */
 public final class MachineCheck {
 
     private static final int WANTED_JAVA = 25;
 
-    /** Enough for three members and the app, with a connection for each of some hundred watchers. */
+    /** Enough for three members and the app, with a few hundred watch connections. */
     private static final long ENOUGH_FILES = 1024;
 
     private static final long FEW_FILES = 256;
 
-    /** Enough for a log and snapshots; the node ends when there is no space left. */
+    /** Enough for a Raft log and snapshots. A member exits when the disk is full. */
     private static final long ENOUGH_BYTES = 1L << 30;
 
     private static final long FEW_BYTES = 128L << 20;
 
-    /** A write to a cluster waits for two forced writes; the election timeout is 500 ms. */
+    /** Each write to a cluster waits for two fsyncs, and the election timeout is 500 ms. */
     private static final Duration SLOW = Duration.ofMillis(20);
 
     private static final Duration TOO_SLOW = Duration.ofMillis(200);
@@ -35,7 +35,7 @@ public final class MachineCheck {
     private final KnownCluster cluster;
     private final PortProbe ports;
 
-    /** Checks for this cluster, whether it exists or not. */
+    /** Creates a check for the given cluster, which need not exist. */
     public MachineCheck(KnownCluster cluster) {
         this(cluster, PortProbe.ofLoopback());
     }
@@ -45,7 +45,7 @@ public final class MachineCheck {
         this.ports = ports;
     }
 
-    /** All findings; each comes after those that it depends on. Takes a second or two. */
+    /** Runs all checks, prerequisites first. Takes a second or two. */
     public List<MachineFinding> findings() throws InterruptedException {
         List<MachineFinding> findings = new ArrayList<>();
         findings.add(java(Runtime.version().feature(), System.getProperty("java.home")));
@@ -141,7 +141,7 @@ public final class MachineCheck {
             StorageStatus storage = cluster.storage(cluster.look());
             return storage.alarms().stream().map(storage::alarm).toList();
         } catch (ClusterException _) {
-            // There is no cluster yet, or the finding about the ports reports its corrupt file.
+            // The cluster does not exist yet, or its file is corrupt, which the port check reports.
             return List.of();
         }
     }
@@ -208,12 +208,15 @@ public final class MachineCheck {
         try {
             return OtherClusterPorts.of(cluster.folder());
         } catch (IOException _) {
-            // The finding about the folder reports this.
+            // The directory check reports this.
             return OtherClusterPorts.NONE;
         }
     }
 
-    /** The ports of a cluster that does not exist yet, which passes over ports that are busy or another cluster's. */
+    /**
+     * Checks the ports of a cluster that does not exist yet. Conflicts are only warnings, because it will skip those
+     * ports.
+     */
     private List<MachineFinding> wished(String member, MemberPorts wanted, OtherClusterPorts otherPorts) {
         List<MachineFinding> findings = new ArrayList<>();
         for (int port : List.of(wanted.clientPort(), wanted.peerPort())) {
@@ -262,7 +265,7 @@ public final class MachineCheck {
         return ports.holder(port).orElse("another program");
     }
 
-    /** The folder itself, or the one above it in which it would be made. */
+    /** Returns the directory if it exists, or else its nearest existing ancestor. */
     private static Path existing(Path folder) {
         Path found = folder;
         while (!Files.exists(found)) {

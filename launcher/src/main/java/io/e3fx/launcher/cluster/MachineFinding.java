@@ -3,21 +3,19 @@ package io.e3fx.launcher.cluster;
 import java.util.Optional;
 
 /**
- * The finding of one check of this machine. Immutable.
+ * The result of one check of this machine. Immutable.
  *
- * @param check the thing that was checked, in a word or two
- * @param verdict whether it is as it should be
- * @param what the finding, as a sentence
- * @param remedy what to do about it, as a sentence; absent when nothing needs to be done
+ * @param check the short name of the check
+ * @param what a description of the result
+ * @param remedy the suggested fix, or empty if no action is needed
  */
 public record MachineFinding(String check, Verdict verdict, String what, Optional<String> remedy) {
 
-    /** Whether something is as it should be. */
     public enum Verdict {
         OK,
         /** Clusters work, though not as well as they could. */
         WARN,
-        /** A cluster cannot be started, or does not last. */
+        /** A cluster cannot start, or will soon fail. */
         FAIL
     }
 

@@ -14,12 +14,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * The administration of a member on this machine, with the token from its data directory. Immutable.
- *
- * @param member the member
- * @param limits how long a request may take
- */
+/** Sends admin requests to a local member, using the token in its data directory. Immutable. */
 public record MemberAdmin(MemberLayout member, ClientLimits limits) {
 
     /** Enough for a member with many keys and a slow disk. */
@@ -29,19 +24,18 @@ public record MemberAdmin(MemberLayout member, ClientLimits limits) {
         return new MemberAdmin(member, ClientLimits.defaults());
     }
 
-    /** The administration of a member that is asked for a snapshot. */
+    /** Returns an instance whose timeout is long enough for taking a snapshot. */
     static MemberAdmin patient(MemberLayout member) {
         ClientLimits limits = ClientLimits.defaults();
         return new MemberAdmin(member, limits.withTimeouts(limits.connectTimeout(), SNAPSHOT_DEADLINE));
     }
 
-    /** A request to the member. */
     @FunctionalInterface
     private interface Request<T> {
         T send(AdminClient admin) throws EtcdException, InterruptedException;
     }
 
-    /** Makes the member leader, and returns when it leads. */
+    /** Transfers leadership to the member and waits for the transfer to complete. */
     void lead() throws ClusterException, InterruptedException {
         var _ = ask("cannot become the leader", admin -> {
             admin.lead();
@@ -49,12 +43,15 @@ public record MemberAdmin(MemberLayout member, ClientLimits limits) {
         });
     }
 
-    /** A snapshot with all that the cluster has committed. */
+    /** Takes a snapshot that includes all committed data. */
     SavedCluster snapshot() throws ClusterException, InterruptedException {
         return new SavedCluster(ask("cannot take a snapshot", AdminClient::snapshot));
     }
 
-    /** The keyspace, v2 or v3, that has auth disabled while the other has it enabled; empty also without a response. */
+    /**
+     * Returns the keyspace, v2 or v3, that has auth disabled while the other has it enabled. Empty if there is none, or
+     * if the member does not respond.
+     */
     public Optional<String> unprotectedKeyspace() throws InterruptedException {
         return poll(AdminClient::unprotectedKeyspace).flatMap(keyspace -> keyspace);
     }
@@ -74,12 +71,12 @@ public record MemberAdmin(MemberLayout member, ClientLimits limits) {
         return poll(AdminClient::faults);
     }
 
-    /** Loses all messages between the member and the others for this time. */
+    /** Drops all traffic between the member and its peers for the given duration. */
     void isolate(Duration lasting) throws ClusterException, InterruptedException {
         var _ = ask("cannot be isolated", admin -> admin.begin(new Effect.Drop(), lasting));
     }
 
-    /** Delays the member's messages, instead of an earlier delay. */
+    /** Delays the member's peer traffic, replacing any earlier delay. */
     void slow(Duration by, Duration lasting) throws ClusterException, InterruptedException {
         Effect delay = new Effect.Delay(by);
         var _ = ask("cannot be slowed down", admin -> {
@@ -91,7 +88,7 @@ public record MemberAdmin(MemberLayout member, ClientLimits limits) {
         });
     }
 
-    /** Ends all faults on purpose. */
+    /** Clears all injected faults. */
     void heal() throws ClusterException, InterruptedException {
         var _ = ask("cannot be healed", admin -> {
             MemberFaults left = admin.heal();
@@ -106,8 +103,8 @@ public record MemberAdmin(MemberLayout member, ClientLimits limits) {
     }
 
     /**
-     * Replaces the delay. Delays add up, and only all faults can be ended together, so this begins the other faults with all
-     * peers again.
+     * Removes earlier delays, which would otherwise add up. Faults can only be cleared all at once, so the other faults
+     * that apply to all peers are injected again.
      */
     private static void replace(AdminClient admin, List<MemberFault> before)
             throws EtcdException, InterruptedException {
@@ -137,7 +134,7 @@ public record MemberAdmin(MemberLayout member, ClientLimits limits) {
         }
     }
 
-    /** Valid until the member restarts; the caller closes it. */
+    /** Opens a client that is valid until the member restarts. The caller must close it. */
     public AdminClient client() throws IOException {
         return new AdminClient(member.endpoint(), token(), limits);
     }

@@ -15,18 +15,18 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Collectors;
 
 /**
- * Changes the members of a cluster that this process owns, one change at a time. It records each change before it begins it,
- * so that a change that a crash cut off is finished later. Thread-safe.
+ * Changes the membership of a cluster that this process owns, one change at a time. Each change is recorded in advance,
+ * so that it can be completed after a crash. Thread-safe.
  */
 final class MemberChanges {
 
-    /** The most members: a laptop should bear no more processes, and etcd itself advises seven. */
+    /** More processes would overload a laptop, and etcd recommends at most seven members. */
     static final int MOST_MEMBERS = 9;
 
-    /** Enough for a cold Java process on a slow and busy machine, and a snapshot to be fetched; usually a few seconds. */
+    /** Enough for a cold JVM to start and fetch a snapshot on a slow, busy machine. It usually takes seconds. */
     private static final Duration JOIN_DEADLINE = Duration.ofSeconds(90);
 
-    /** A removed member notices within a second; an isolated one never. */
+    /** A member detects its removal within a second, unless it is partitioned. */
     private static final Duration LEAVE_DEADLINE = Duration.ofSeconds(10);
 
     private final LocalCluster cluster;
@@ -36,15 +36,15 @@ final class MemberChanges {
         this.cluster = cluster;
     }
 
-    /** Whether a change was begun with this member and is not done. */
+    /** Returns whether a membership change is in progress for the member. */
     boolean isUnfinished(String member) {
         return cluster.record().has(member)
                 && cluster.record().entry(member).unfinished().isPresent();
     }
 
     /**
-     * Whether a member may run. One that joins for the first time may not: it learns its ID from the cluster, which must add
-     * it first.
+     * Returns whether the member may be started. A new member must be added first, because it gets its ID from the
+     * cluster.
      */
     boolean mayRun(MemberLayout member) {
         boolean isJoining = cluster.record()
@@ -55,7 +55,7 @@ final class MemberChanges {
         return !isJoining || Files.exists(member.dataDirectory());
     }
 
-    /** Finishes the changes that a crash cut off; an event reports one that cannot be finished. */
+    /** Completes the changes that a crash interrupted, and emits an event for each one that fails. */
     void finishAll() throws InterruptedException {
         for (Entry entry : cluster.record().members()) {
             if (entry.unfinished().isPresent()) {
@@ -77,7 +77,7 @@ final class MemberChanges {
         return e.getMessage() + ": " + remedies + entry.name() + "'";
     }
 
-    /** Finishes the change of this member; does nothing when there is none. */
+    /** Completes the member's pending change, if any. */
     void finish(String name) throws ClusterException, InterruptedException {
         oneAtATime.lockInterruptibly();
         try {
@@ -97,12 +97,13 @@ final class MemberChanges {
     }
 
     /**
-     * Adds a member and waits until it serves.
+     * Adds a member and waits until it is ready.
      *
-     * @param wanted its name, of letters, digits, dots, underscores and hyphens; absent: the next of the row etcd1, etcd2, …
-     * @return its name
-     * @throws ClusterException when it is not possible: not all others serve, or there are {@link #MOST_MEMBERS}; or when the
-     *     new member does not serve, which a start or {@link #remove} puts right
+     * @param wanted a name of letters, digits, dots, underscores and hyphens; empty for the first unused of etcd1,
+     *     etcd2, and so on
+     * @return the member's name
+     * @throws ClusterException if another member is not ready, the cluster has {@link #MOST_MEMBERS} members, or the
+     *     new member does not become ready; in the last case, start it again or {@link #remove} it
      */
     String add(Optional<String> wanted) throws ClusterException, InterruptedException {
         oneAtATime.lockInterruptibly();
@@ -124,7 +125,7 @@ final class MemberChanges {
         }
     }
 
-    /** Chooses the ports of the member and records it, before another cluster can choose the same. */
+    /** Assigns and records the member's ports under the lock, so that no other cluster gets the same ports. */
     private void takeIn(String name) throws ClusterException, InterruptedException {
         Path folder = cluster.layout().folder();
         try (ClustersLock _ = ClustersLock.take(OtherClusterPorts.clusters(folder))) {
@@ -140,9 +141,9 @@ final class MemberChanges {
     }
 
     /**
-     * Removes a member, and returns when its process has ended and its data is deleted.
+     * Removes a member, waits for its process to exit, and deletes its data.
      *
-     * @throws ClusterException when it is not possible: it is the last, or too few of the others serve
+     * @throws ClusterException if it is the last member, or the remaining members would have no quorum
      */
     void remove(String name) throws ClusterException, InterruptedException {
         oneAtATime.lockInterruptibly();
@@ -161,9 +162,10 @@ final class MemberChanges {
     }
 
     /**
-     * Removes a member with its data, adds it again with a new ID, and waits until it serves. Its process need not run.
+     * Removes a member, deletes its data, adds it again with a new ID, and waits until it is ready. The member need not
+     * be running.
      *
-     * @throws ClusterException when it is not possible: it is the last, or not all others serve
+     * @throws ClusterException if it is the last member, or another member is not ready
      */
     void wipe(String name) throws ClusterException, InterruptedException {
         oneAtATime.lockInterruptibly();
@@ -187,7 +189,7 @@ final class MemberChanges {
         void carryOut() throws ClusterException, MemberList.NotAcceptedException, InterruptedException;
     }
 
-    /** Carries out the rest, and restores the entry from before when the cluster refuses the change. */
+    /** Runs the remaining steps, and restores the previous entry if the cluster rejects the change. */
     private void undoIfRefused(Entry before, Rest rest) throws ClusterException, InterruptedException {
         try {
             rest.carryOut();
@@ -197,7 +199,7 @@ final class MemberChanges {
         }
     }
 
-    /** Adds the member to the cluster unless it is there, starts it, and waits until it serves. */
+    /** Adds the member to the cluster if necessary, starts it, and waits until it is ready. */
     private void join(String name) throws ClusterException, MemberList.NotAcceptedException, InterruptedException {
         MemberLayout member = cluster.layout().member(name);
         if (others(name).enlist(member.peerUrl())) {
@@ -238,13 +240,13 @@ final class MemberChanges {
         try {
             join(name);
         } catch (MemberList.NotAcceptedException e) {
-            // The member is out already, so there is no way back.
+            // The member was already removed, so the change cannot be rolled back.
             throw new ClusterException(
                     e.sentence() + ": try 'start " + name + "', or abandon the change with 'remove " + name + "'", e);
         }
     }
 
-    /** Removes the member from the cluster unless it is gone, and returns when its process has ended. */
+    /** Removes the member from the cluster if necessary, and waits for its process to exit. */
     private void delist(String name, Optional<String> id)
             throws ClusterException, MemberList.NotAcceptedException, InterruptedException {
         if (id.isPresent()) {
@@ -261,7 +263,7 @@ final class MemberChanges {
         }
     }
 
-    /** The ID of the member to be removed; absent when the cluster does not know it, or no longer. */
+    /** Returns the ID of the member to remove, or empty if it is not in the cluster's member list. */
     private Optional<String> idToRemove(Entry entry) throws ClusterException, InterruptedException {
         if (entry.unfinished().isPresent()) {
             switch (entry.unfinished().get()) {
@@ -272,7 +274,7 @@ final class MemberChanges {
                     return Optional.of(id);
                 }
                 case Unfinished.Joining _ -> {
-                    // The member may have been added or not.
+                    // The member may or may not have been added.
                 }
             }
         }
@@ -286,7 +288,7 @@ final class MemberChanges {
             throw new ClusterException(
                     "invalid member name '" + name + "': use letters, digits, dots, underscores and hyphens");
         }
-        // Not all file systems tell capital letters from small ones.
+        // Some file systems are case-insensitive.
         if (record.ports().keySet().stream().anyMatch(name::equalsIgnoreCase)) {
             throw new ClusterException("member " + name + " already exists");
         }
@@ -302,7 +304,7 @@ final class MemberChanges {
         }
     }
 
-    /** Refuses a second member that joins: each must know exactly who the members are. */
+    /** Fails if another member has a pending change, because a joining member needs the exact member list. */
     private static void refuseBesideOther(ClusterRecord record, String name) throws ClusterException {
         Optional<Entry> other =
                 record.unfinished().filter(entry -> !entry.name().equals(name));
@@ -314,7 +316,7 @@ final class MemberChanges {
         }
     }
 
-    /** Refuses unless all others serve, as etcd does. */
+    /** Fails unless all other members are ready, as etcd does. */
     private void requireAll(String name) throws ClusterException, InterruptedException {
         List<MemberLayout> all = othersOf(name);
         List<MemberLayout> serving = serving(name);

@@ -12,27 +12,26 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The cluster's own list of members, and changes of it, which are tried until the cluster accepts them. Confined to one
- * thread.
+ * Reads and changes the cluster's member list, retrying each change until a deadline. Confined to one thread.
  *
- * <p>A change goes to one member with that member's admin token, so it needs no password while auth is enabled. Each retry goes to
- * the next member.
+ * <p>A change goes to one member with that member's admin token, so it needs no password while auth is enabled. Each
+ * retry goes to the next member.
  *
  * @param serving the members to send requests to; not empty
  */
 record MemberList(List<MemberLayout> serving) {
 
-    /** etcd accepts a change when the members have been in touch for 5 s; twice that, and a request's time. */
+    /** etcd accepts a change once the members have been connected for 5 s. Allows twice that, plus one request. */
     private static final Duration DEADLINE = Duration.ofSeconds(20);
 
-    /** Some election timeouts of members of local clusters. */
+    /** Several election timeouts of a local cluster. */
     private static final Duration ELECTION = Duration.ofSeconds(3);
 
     private static final Duration PAUSE = Duration.ofMillis(250);
     private static final int CONFLICT = 409;
     private static final int NOT_FOUND = 404;
 
-    /** The cluster did not accept the change: its members are the same as before. */
+    /** Thrown when the cluster did not accept a change, so that the membership is unchanged. */
     static final class NotAcceptedException extends Exception {
         private static final long serialVersionUID = 1L;
 
@@ -48,7 +47,7 @@ record MemberList(List<MemberLayout> serving) {
         }
     }
 
-    /** The members that are in touch with a leader. Waits while an election may be under way. */
+    /** Returns the members that are connected to a leader, waiting briefly if an election may be in progress. */
     static List<MemberLayout> serving(List<MemberLayout> members, V2Client client) throws InterruptedException {
         long end = System.nanoTime() + ELECTION.toNanos();
         while (true) {
@@ -62,7 +61,7 @@ record MemberList(List<MemberLayout> serving) {
                         isLeaderMissing = true;
                     }
                 } catch (EtcdException _) {
-                    // The member does not answer.
+                    // The member is not responding.
                 }
             }
             if (!isLeaderMissing || System.nanoTime() > end) {
@@ -86,10 +85,10 @@ record MemberList(List<MemberLayout> serving) {
     }
 
     /**
-     * Adds a member unless it is listed.
+     * Adds a member unless it is already listed.
      *
-     * @return whether it was new
-     * @throws NotAcceptedException when the cluster does not accept it
+     * @return whether this call added it
+     * @throws NotAcceptedException if the cluster rejects the change
      */
     boolean enlist(URI peerUrl) throws NotAcceptedException, InterruptedException {
         long end = System.nanoTime() + DEADLINE.toNanos();
@@ -107,7 +106,7 @@ record MemberList(List<MemberLayout> serving) {
                 if (e.error().httpStatus() != CONFLICT) {
                     throw new NotAcceptedException(refusal(e), e);
                 }
-                // The member was added a moment ago: the list will have it.
+                // The member was just added, so the next attempt will find it in the list.
                 pause(end, e);
             } catch (EtcdException | IOException e) {
                 pause(end, e);
@@ -116,9 +115,9 @@ record MemberList(List<MemberLayout> serving) {
     }
 
     /**
-     * Removes a member unless it is removed.
+     * Removes a member unless it was already removed.
      *
-     * @throws NotAcceptedException when the cluster keeps it
+     * @throws NotAcceptedException if the cluster rejects the change
      */
     void delist(String id) throws NotAcceptedException, InterruptedException {
         long end = System.nanoTime() + DEADLINE.toNanos();

@@ -44,11 +44,11 @@ public record MemberMemory(long mebibytes) {
     }
 
     /**
-     * The memory with which members hold a snapshot's data and can grow by a quarter.
+     * Returns a heap size that fits a snapshot's data plus 25% for growth.
      *
-     * @param requested what the user chose; it must hold the data, but need not leave that much space
-     * @return absent if the default suffices
-     * @throws ClusterException if the data does not fit into the requested memory or the machine's
+     * @param requested the size that the user chose; it must fit the data, but needs no headroom
+     * @return empty if the default suffices
+     * @throws ClusterException if the data exceeds the requested size or the machine's memory
      */
     static Optional<MemberMemory> toHold(
             long dataBytes, Optional<MemberMemory> requested, int members, long machineBytes) throws ClusterException {
@@ -72,13 +72,16 @@ public record MemberMemory(long mebibytes) {
         return wanted <= Math.min(2 * GIB, machine / 4) ? Optional.empty() : Optional.of(new MemberMemory(wanted));
     }
 
-    /** The heap whose v3 quota is this size: 3/4 of the space for keys, which is 1/4 of the first 384 MiB and 2/5 of the rest. */
+    /**
+     * Returns the heap size that yields the given v3 quota. The quota is 3/4 of the capacity for keys, which is 1/4 of
+     * the first 384 MiB of heap plus 2/5 of the rest.
+     */
     private static long heapFor(long dataMebibytes) {
         long keys = Math.ceilDiv(dataMebibytes * 4, 3);
         return Math.max(MIN_MEBIBYTES, keys <= 96 ? keys * 4 : 384 + Math.ceilDiv((keys - 96) * 5, 2));
     }
 
-    /** The size as {@link #parse} and the JVM's {@code -Xmx} take it. */
+    /** Formats the size for {@link #parse} and the JVM's {@code -Xmx}. */
     @Override
     public String toString() {
         return mebibytes % GIB == 0 ? mebibytes / GIB + "g" : mebibytes + "m";

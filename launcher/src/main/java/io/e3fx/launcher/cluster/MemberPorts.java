@@ -6,8 +6,8 @@ import java.net.URI;
 /**
  * The two ports of a member. Immutable.
  *
- * @param clientPort for clients; may change from one start to the next
- * @param peerPort for the other members; chosen when the cluster is founded and kept
+ * @param clientPort may change from one start to the next
+ * @param peerPort fixed when the member is created
  */
 public record MemberPorts(int clientPort, int peerPort) {
 
@@ -22,7 +22,7 @@ public record MemberPorts(int clientPort, int peerPort) {
         }
     }
 
-    /** Where clients reach the member. */
+    /** Returns the client endpoint. */
     Endpoint endpoint() {
         return new Endpoint(URI.create("http://127.0.0.1:" + clientPort));
     }

@@ -4,15 +4,15 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Ends the processes of several members at the same time. */
+/** Stops several members concurrently. */
 final class MembersShutdown {
 
-    /** After this time a member that was asked to end is killed. */
+    /** The grace period after which a stopping member is killed. */
     static final Duration DEADLINE = Duration.ofSeconds(8);
 
     private MembersShutdown() {}
 
-    /** Returns when their processes are gone. */
+    /** Stops the processes and waits for them to exit. */
     static void stop(List<NodeProcess> processes) throws InterruptedException {
         List<Thread> stopping = new ArrayList<>();
         for (NodeProcess process : processes) {
@@ -24,8 +24,8 @@ final class MembersShutdown {
     }
 
     /**
-     * Stops all processes, even when this thread is interrupted, because a process left behind is worse than a late end;
-     * returns whether there was an interrupt.
+     * Stops all processes even if this thread is interrupted, because a leaked process is worse than a late exit.
+     * Returns whether the thread was interrupted.
      */
     static boolean stopWhateverHappens(List<NodeProcess> processes) {
         boolean interrupted = false;

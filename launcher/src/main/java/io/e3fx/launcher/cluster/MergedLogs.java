@@ -16,7 +16,7 @@ public final class MergedLogs {
 
     private record Source(LogTail tail, String prefix) {}
 
-    /** A line without a time, as in a stack trace, has that of the line before it. */
+    /** A line without a timestamp, as in a stack trace, inherits that of the preceding line. */
     private record Line(String time, String text) {}
 
     private interface Read {

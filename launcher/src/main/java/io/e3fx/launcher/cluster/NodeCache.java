@@ -36,24 +36,24 @@ public final class NodeCache {
     private static final String START = "node-";
     private static final String END = ".aot";
 
-    /** Ports that no other program expects. */
+    /** A port that other programs are unlikely to use. */
     private static final int BASE_PORT = 21379;
 
     private static final int MEMBERS = 3;
 
-    /** Long enough that two sets of jars in one folder are the same by chance once in 2^64. */
+    /** Two sets of jars collide with a probability of 1 in 2^64. */
     private static final int FINGERPRINT_BYTES = 8;
 
     private static final Duration READY_DEADLINE = Duration.ofMinutes(1);
     private static final Duration END_DEADLINE = Duration.ofMinutes(2);
     private static final Duration PAUSE = Duration.ofMillis(50);
 
-    /** Enough rounds to load all that a write and a read need, also what is used from the second time on. */
+    /** Enough to load all classes that reads and writes need, including those used only by repeated requests. */
     private static final int ROUNDS = 20;
 
     /**
-     * The cache names the methods that were compiled in training, so compile early. Not with the optimizing compiler: every
-     * member would repeat that work right after its start, when it has the least CPU to spare.
+     * The cache lists the methods compiled during training, so the compile thresholds are lowered. C2 is disabled,
+     * because every member would repeat its work right after startup, when CPU is scarcest.
      */
     private static final List<String> RECORDING =
             List.of("-XX:TieredStopAtLevel=3", "-XX:Tier3InvocationThreshold=60", "-XX:Tier3MinInvocationThreshold=30");
@@ -75,10 +75,11 @@ public final class NodeCache {
     }
 
     /**
-     * The file of the cache for just these jars, JVM options and Java, beside the jars; it may not exist. The fingerprint has their
-     * sizes and their times in whole seconds, which packages keep and the JVM compares, too.
+     * Returns the path of the cache for exactly these jars, JVM options and Java runtime. The file is next to the jars
+     * and may not exist. The fingerprint covers file sizes and modification times in whole seconds, which packages
+     * preserve and the JVM also compares.
      *
-     * @throws IOException when the jars or the Java's classes cannot be read
+     * @throws IOException if the jars or the runtime's module image cannot be read
      */
     static Path file(Path nodeLib, Path javaHome) throws IOException {
         MessageDigest digest = Digests.sha256();
@@ -108,12 +109,12 @@ public final class NodeCache {
     }
 
     /**
-     * Makes the cache: starts three members in a scratch folder and records one of them under {@code traffic}. Blocks.
+     * Creates the cache by starting three members and profiling one of them under {@code traffic}. Blocks.
      *
-     * @param runtime the jars; their folder must be writable
-     * @param scratch an empty folder, left as it is then
+     * @param runtime the runtime to train; its jar directory must be writable
+     * @param scratch an empty directory, which the caller must clean up
      * @return the runtime with the cache
-     * @throws ClusterException when it could not be made; members start without one, only slower
+     * @throws ClusterException if training fails; members then start without a cache, but more slowly
      */
     public static NodeRuntime make(NodeRuntime runtime, Path scratch, Traffic traffic)
             throws ClusterException, InterruptedException {
@@ -149,7 +150,7 @@ public final class NodeCache {
         }
     }
 
-    /** The first member records; the others leave it the CPU that their optimizing compilers would take. */
+    /** The first member records the profile. The others use only C1, to leave it more CPU. */
     private void start(Path output) throws IOException {
         for (MemberLayout member : layout.members()) {
             ProcessBuilder builder = NodeCommand.of(runtime, layout, member).process();

@@ -10,45 +10,42 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * The command that starts one member. Immutable.
+ * The command line that starts one member. Immutable.
  *
- * @param arguments the executable and its arguments, as a person would start the member by hand: the member ignores its
- *     standard input then
- * @param stay the file that lets a member of ours outlive its owner, while it exists
+ * @param arguments the executable and its arguments for a manual start, in which the member ignores standard input
+ * @param stay the marker file that, while it exists, lets a managed member outlive its owner
  */
 public record NodeCommand(List<String> arguments, Path stay) {
 
-    /** Ends a node when its standard input closes. */
     private static final String ENDS_WITH_OWNER = "--exit-on-stdin-close";
 
-    /** Lets the node live on while this file exists. */
+    /** Keeps the node running after its standard input closes, as long as the given file exists. */
     private static final String UNLESS = "--stay-file";
 
-    /** For {@link Order.Isolate} and {@link Order.Slow}; a member that is started by hand has no use for it. */
+    /** Required by {@link Order.Isolate} and {@link Order.Slow}. A manually started member does not need it. */
     private static final String TAKES_FAULTS = "--fault-injection";
 
-    /** Variables that any Java program obeys, the one of a packaged program, and the socket of systemd. */
+    /** Variables that members must not inherit: JVM options, jpackage's launcher state and systemd's notify socket. */
     private static final Set<String> FOR_OTHERS =
             Set.of("JAVA_TOOL_OPTIONS", "_JAVA_OPTIONS", "JDK_JAVA_OPTIONS", "_JPACKAGE_LAUNCHER", "NOTIFY_SOCKET");
 
     private static final Pattern PLAIN_IN_SH = Pattern.compile("[A-Za-z0-9_@%+=:,./-]+");
     private static final Pattern PLAIN_IN_CMD = Pattern.compile("[A-Za-z0-9_+=:./\\\\-]+");
 
-    // etcd's defaults are for networks; on loopback a new leader may come sooner.
+    // etcd's default timeouts allow for a real network; on loopback, elections can be faster.
     private static final String HEARTBEAT_MILLIS = "50";
     private static final String ELECTION_MILLIS = "500";
 
-    /** By default a node keeps the whole history of the v3 keys, as etcd does; no operator compacts a local cluster. */
+    /** Like etcd, a node keeps all v3 history by default, and a local cluster has no operator to compact it. */
     private static final String KEPT_REVISIONS = "10000";
 
-    /** Each is as large as the data. */
+    /** Kept low, because each snapshot is as large as the data. */
     private static final String KEPT_SNAPSHOTS = "2";
 
     public NodeCommand {
         arguments = List.copyOf(arguments);
     }
 
-    /** The command of one member of a cluster. */
     public static NodeCommand of(NodeRuntime runtime, ClusterLayout cluster, MemberLayout member) {
         String client = member.endpoint().toString();
         String peer = member.peerUrl().toString();
@@ -91,7 +88,7 @@ public record NodeCommand(List<String> arguments, Path stay) {
     private static List<String> heapOptions(Optional<MemberMemory> memory) {
         // The JVM's own default is a quarter of the RAM, or of a container's limit.
         String limit = memory.map(size -> "-Xmx" + size).orElse("-XX:ErgoHeapSizeLimit=2g");
-        // G1 gives a value of more than half a region whole regions, which would waste up to half of the heap.
+        // G1 allocates whole regions to any value larger than half a region, which could waste half of the heap.
         boolean isLarge = memory.map(size -> size.mebibytes() >= 512).orElse(true);
         return isLarge ? List.of(limit, "-XX:G1HeapRegionSize=4m") : List.of(limit);
     }
@@ -104,8 +101,8 @@ public record NodeCommand(List<String> arguments, Path stay) {
     }
 
     /**
-     * The same command, for a process that must not outlive its starter. Signals of the terminal to the starter (an
-     * interrupt, a hang-up) do not reach the process: the starter decides what happens to it.
+     * Returns the command line for a member that exits with its owner. The terminal's signals (SIGINT, SIGHUP) do not
+     * reach the member, so the owner decides what happens to it.
      */
     List<String> owned() {
         List<String> all = new ArrayList<>(DetachedProcess.awayFrom());
@@ -115,8 +112,8 @@ public record NodeCommand(List<String> arguments, Path stay) {
     }
 
     /**
-     * A process of this command that ends with its starter. It does not get the variables that configure nodes or other Java
-     * programs of the user; a member that is started by hand does.
+     * Returns a builder for a member process that exits with its owner. Unlike a manually started member, it does not
+     * inherit the environment variables that configure etcd or the JVM.
      */
     ProcessBuilder process() {
         ProcessBuilder builder = new ProcessBuilder(owned());
@@ -129,12 +126,11 @@ public record NodeCommand(List<String> arguments, Path stay) {
         return NodeRuntime.isWindows() ? windowsLine() : posixLine();
     }
 
-    /** One line for a POSIX shell. */
     String posixLine() {
         return arguments.stream().map(NodeCommand::quoteForSh).collect(Collectors.joining(" "));
     }
 
-    /** One line for Windows' cmd. */
+    /** Formats the command for cmd.exe. */
     String windowsLine() {
         return arguments.stream()
                 .map(a -> PLAIN_IN_CMD.matcher(a).matches() ? a : "\"" + a + "\"")

@@ -10,16 +10,13 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 
-/**
- * The file that a member's process writes its output to. It is bounded: when it has grown, its content moves to one older
- * file, and replaces that.
- */
+/** The file that receives a member's output. It is rotated when it grows too large, and one older file is kept. */
 final class NodeLog {
 
-    /** Beyond this size the file is emptied; a member's log grows by some lines an hour. */
+    /** The size above which the log is rotated. A member normally logs a few lines per hour. */
     private static final long MAX_BYTES = 4L << 20;
 
-    /** How much is read for the last lines. */
+    /** How much of the end of the file is searched for the last lines. */
     private static final int TAIL_BYTES = 16 << 10;
 
     private static final int TAIL_LINES = 10;
@@ -31,7 +28,7 @@ final class NodeLog {
         this.file = file;
     }
 
-    /** Begins another run; {@link #lastLines} then returns this run's lines. */
+    /** Marks the start of a new process, so that {@link #lastLines} ignores earlier output. */
     synchronized Path beginRun() throws IOException {
         keepSmall();
         begin = Files.exists(file) ? Files.size(file) : 0;
@@ -39,8 +36,8 @@ final class NodeLog {
     }
 
     /**
-     * Empties the file when it has grown. The process goes on in the same file, because it appends; what it writes between
-     * the copy and the emptying is lost.
+     * Rotates an oversized log by copying and truncating it. The process continues to append to the same file; anything
+     * it writes between the copy and the truncation is lost.
      */
     synchronized void keepSmall() throws IOException {
         if (!Files.exists(file) || Files.size(file) <= MAX_BYTES) {
@@ -53,19 +50,19 @@ final class NodeLog {
         begin = 0;
     }
 
-    /** The file with the earlier content of a log. */
+    /** Returns the path of the rotated log. */
     static Path older(Path file) {
         return file.resolveSibling(file.getFileName() + ".1");
     }
 
-    /** The end of what this run wrote; empty when it wrote nothing or the file cannot be read. */
+    /** Returns the last lines that the latest process wrote, or an empty list if the file cannot be read. */
     synchronized List<String> lastLines() {
         try (FileChannel channel = FileChannel.open(file)) {
             long size = channel.size();
             long from = Math.max(begin, size - TAIL_BYTES);
             ByteBuffer tail = ByteBuffer.allocate((int) Math.max(0, size - from));
             while (tail.hasRemaining() && channel.read(tail, from + tail.position()) >= 0) {
-                // Reads on until the buffer is full or the file ends.
+                // Read until the buffer is full or the file ends.
             }
             String text = new String(tail.array(), 0, tail.position(), StandardCharsets.UTF_8);
             List<String> lines = text.lines().filter(line -> !line.isBlank()).toList();

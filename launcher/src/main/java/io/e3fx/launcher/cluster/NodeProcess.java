@@ -15,9 +15,10 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 
 /**
- * The process of one member: started or found, asked for its health until it serves, and watched until it ends. Thread-safe.
- * A process that was started here ends when this one does, unless its cluster is marked to stay: it reads the end of a pipe
- * whose other end is here.
+ * Starts or adopts a member's process, polls it until it is ready, and monitors it until it exits. Thread-safe.
+ *
+ * <p>A child process exits with this one unless the cluster is detached, because it detects that the pipe to its
+ * standard input has closed.
  */
 final class NodeProcess {
 
@@ -29,7 +30,7 @@ final class NodeProcess {
     private final V2Client health;
     private final Consumer<ClusterEvent> events;
 
-    // Guarded by this; a change wakes the threads that wait on it.
+    // Guarded by this; waiting threads are notified of each change.
     private ProcessState status = new ProcessState.Stopped();
     private Optional<Held> process = Optional.empty();
     private Optional<PauseGuard> guard = Optional.empty();
@@ -39,10 +40,9 @@ final class NodeProcess {
     private volatile boolean listening;
 
     /**
-     * A process that we may end.
+     * A managed process.
      *
-     * @param handle of the system
-     * @param child the same, when it was started here
+     * @param child present if this JVM started the process, and empty if it was adopted
      */
     private record Held(ProcessHandle handle, Optional<Process> child) {
         OptionalInt exitCode() {
@@ -66,22 +66,22 @@ final class NodeProcess {
         return status;
     }
 
-    /** Whether its process runs, has not been in touch with a leader yet, and was not retired. */
+    /** Returns whether the process is running but has not connected to a leader yet. False once retired. */
     synchronized boolean isStarting() {
         return status instanceof ProcessState.Starting && !retired;
     }
 
-    /** Whether its process runs and was in touch with a leader. */
+    /** Returns whether the process is running and has connected to a leader. */
     boolean isServing() {
         return status() instanceof ProcessState.Running;
     }
 
-    /** Whether its process has answered, even if only to say that it knows no leader. */
+    /** Returns whether the process has responded to a request, with or without a leader. */
     boolean isListening() {
         return listening;
     }
 
-    /** A line for the user; absent when it serves, or is paused. */
+    /** Explains to the user why the member is not ready. Empty if it is ready or paused. */
     Optional<String> whyItDoesNotServe() {
         return switch (status()) {
             case ProcessState.Running _, ProcessState.Paused _ -> Optional.empty();
@@ -93,10 +93,9 @@ final class NodeProcess {
     }
 
     /**
-     * Starts the process unless there is one. When that is not possible, the status says why, as when the process ends at
-     * once.
+     * Starts the process unless it is running. A failure to start is reported in the status, like an immediate exit.
      *
-     * @throws ClusterException when it was retired
+     * @throws ClusterException if this object was retired
      */
     synchronized void start() throws ClusterException {
         if (retired) {
@@ -128,7 +127,7 @@ final class NodeProcess {
         events.accept(new ClusterEvent.ProcessStarted(member.name(), started.pid()));
     }
 
-    /** Takes over a process that an earlier owner has left running. */
+    /** Adopts a process that a previous owner left running. */
     synchronized void adopt(ProcessHandle found) {
         asked = false;
         hold(new Held(found, Optional.empty()));
@@ -138,7 +137,7 @@ final class NodeProcess {
         events.accept(new ClusterEvent.ProcessFound(member.name(), found.pid()));
     }
 
-    /** Starts no process from now on; a running one goes on until it is stopped. */
+    /** Prevents further starts. A running process continues until it is stopped. */
     synchronized void retire() {
         retired = true;
     }
@@ -147,7 +146,7 @@ final class NodeProcess {
         return retired;
     }
 
-    /** Asks the process to end and waits for it; after the deadline it is killed. */
+    /** Stops the process gracefully, kills it after the deadline, and waits for it to exit. */
     void stop(Duration deadline) throws InterruptedException {
         Optional<Held> running = ask();
         if (running.isEmpty()) {
@@ -161,10 +160,7 @@ final class NodeProcess {
         awaitEnd(ending);
     }
 
-    /**
-     * Waits until the process ends by itself, as that of a removed member does; after the deadline it is stopped, at once
-     * when it is paused.
-     */
+    /** Waits for a removed member to exit on its own. Stops it after the deadline, or immediately if it is paused. */
     void leave(Duration deadline) throws InterruptedException {
         Optional<Held> running = ask();
         if (running.isPresent() && !isPaused()) {
@@ -173,7 +169,7 @@ final class NodeProcess {
         stop(deadline);
     }
 
-    /** Bounds the log of a process that runs on and on. */
+    /** Rotates the log of a long-running process if it is too large. */
     void keepLogSmall() {
         try {
             log.keepSmall();
@@ -182,7 +178,7 @@ final class NodeProcess {
         }
     }
 
-    /** Ends the process as a crash would, and waits until it is gone. */
+    /** Kills the process and waits for it to exit. */
     void kill() throws InterruptedException {
         Optional<Held> running = current();
         if (running.isPresent()) {
@@ -192,9 +188,9 @@ final class NodeProcess {
     }
 
     /**
-     * Takes the processor away from it.
+     * Suspends the process with SIGSTOP.
      *
-     * @throws ClusterException when it does not run, or this system cannot
+     * @throws ClusterException if it is not running, or the platform does not support pausing
      */
     synchronized void pause() throws ClusterException, InterruptedException {
         long pid = running().handle().pid();
@@ -203,16 +199,16 @@ final class NodeProcess {
         try {
             guard = Optional.of(PauseGuard.over(pid, command.stay()));
         } catch (IOException _) {
-            // If this process is killed, the next owner ends the paused one.
+            // If this process is killed, the next owner kills the paused member.
         }
         become(new ProcessState.Paused(pid));
         events.accept(new ClusterEvent.Paused(member.name()));
     }
 
     /**
-     * Ends {@link #pause}; does nothing to a process that is not paused.
+     * Reverts {@link #pause}. Has no effect on a process that is not paused.
      *
-     * @throws ClusterException when it does not run
+     * @throws ClusterException if the process is not running
      */
     void resume() throws ClusterException, InterruptedException {
         Held resumed;
@@ -229,7 +225,7 @@ final class NodeProcess {
         startFollowing(resumed, true);
     }
 
-    /** Asks the process to end; false when it cannot hear that. */
+    /** Requests a graceful exit. Returns false if there is no way to deliver the request. */
     private static boolean askToEnd(Held ending) {
         boolean hears = false;
         if (ending.child().isPresent()) {
@@ -237,7 +233,7 @@ final class NodeProcess {
                 ending.child().get().getOutputStream().close();
                 hears = true;
             } catch (IOException _) {
-                // The process ended by itself just now.
+                // The process has just exited.
             }
         }
         if (ending.handle().supportsNormalTermination()) {
@@ -263,9 +259,9 @@ final class NodeProcess {
     }
 
     /**
-     * Returns when there is a process that could answer.
+     * Checks that the process can respond.
      *
-     * @throws ClusterException when there is none, or it is paused
+     * @throws ClusterException if it is paused or not running
      */
     synchronized void requireAwake() throws ClusterException {
         long pid = running().handle().pid();
@@ -287,7 +283,7 @@ final class NodeProcess {
         return process;
     }
 
-    /** Waits for the end of this very process: another thread may start the next one at once. */
+    /** Waits for this particular process to exit; another thread may start its successor immediately. */
     private synchronized void awaitEnd(Held ending) throws InterruptedException {
         while (process.filter(ending::equals).isPresent()) {
             wait();
@@ -309,7 +305,7 @@ final class NodeProcess {
         process = Optional.of(held);
         become(new ProcessState.Starting(held.handle().pid()));
         startFollowing(held, false);
-        // The child's own future, because the handle's may be done before the exit status is known.
+        // Prefer the child's future, because the handle's may complete before the exit status is available.
         CompletableFuture<?> end = held.child().isPresent()
                 ? held.child().get().onExit()
                 : held.handle().onExit();
@@ -321,13 +317,13 @@ final class NodeProcess {
     }
 
     /**
-     * Reports when the member listens, and then when it serves.
+     * Emits an event when the member is listening, and another when it is ready.
      *
-     * @param listens whether it is known to listen
+     * @param listens whether the member is already known to be listening
      */
     private void follow(ProcessHandle watched, boolean listens) {
         try {
-            // Asks for the version first: the answer about the health waits for a leader.
+            // Poll the version first, because the health check waits for a leader.
             if (listens) {
                 listening = true;
             } else if (awaitYes(watched, this::answers)) {
@@ -338,7 +334,7 @@ final class NodeProcess {
                 events.accept(new ClusterEvent.Ready(member.name(), member.endpoint()));
             }
         } catch (InterruptedException e) {
-            // No other code has this thread to interrupt it.
+            // Not expected: no other code has a reference to this thread.
             Thread.currentThread().interrupt();
         }
     }
@@ -357,7 +353,7 @@ final class NodeProcess {
         boolean isYes() throws EtcdException, InterruptedException;
     }
 
-    /** Asks until the answer is yes; false when the process ends or is retired before. */
+    /** Polls until the probe succeeds. Returns false if the process exits or is retired first. */
     private boolean awaitYes(ProcessHandle watched, Question question) throws InterruptedException {
         while (watched.isAlive() && !isRetired()) {
             try {
@@ -365,7 +361,7 @@ final class NodeProcess {
                     return true;
                 }
             } catch (EtcdException _) {
-                // The member does not listen yet, or is too busy.
+                // The member is not listening yet, or is too busy.
             }
             if (isOver(watched, HEALTH_PAUSE)) {
                 return false;

@@ -13,11 +13,10 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * The Java and the jars of a member's process. Immutable.
+ * The Java runtime and the jars that run a member. Immutable.
  *
- * @param javaHome the Java runtime that runs it
- * @param nodeJar the node's jar, which names those that it needs; they lie beside it
- * @param cache makes it start quickly, see {@link NodeCache}
+ * @param nodeJar the node's jar, whose manifest lists its dependencies in the same directory
+ * @param cache the AOT cache, which speeds up startup; see {@link NodeCache}
  */
 public record NodeRuntime(Path javaHome, Path nodeJar, Optional<Path> cache) {
 
@@ -27,10 +26,10 @@ public record NodeRuntime(Path javaHome, Path nodeJar, Optional<Path> cache) {
     static final String JVM_OPTIONS = "jvm.options";
 
     /**
-     * The runtime of this process, and the node's jars where the system property {@code e3fx.node.lib} says, else in
-     * {@code ../node} beside the folder that the launcher's own jar lies in.
+     * Returns this process's Java runtime with the node's jars. The jars are in the directory given by the system
+     * property {@code e3fx.node.lib}, or else in {@code ../node} relative to the launcher's jar.
      *
-     * @throws ClusterException when there are no such jars
+     * @throws ClusterException if the jars are not found
      */
     public static NodeRuntime find() throws ClusterException {
         Path lib = Optional.ofNullable(System.getProperty("e3fx.node.lib"))
@@ -62,12 +61,12 @@ public record NodeRuntime(Path javaHome, Path nodeJar, Optional<Path> cache) {
         return new NodeRuntime(javaHome, nodeJar, Optional.of(file));
     }
 
-    /** The same runtime without the cache, for a Java that did not make it; members start more slowly. */
+    /** Returns a copy without the AOT cache, for use with a different JVM. Members then start more slowly. */
     public NodeRuntime withoutCache() {
         return new NodeRuntime(javaHome, nodeJar, Optional.empty());
     }
 
-    /** The program that runs it. */
+    /** Returns the path of the {@code java} executable. */
     Path java() {
         return javaHome.resolve("bin").resolve(isWindows() ? "java.exe" : "java");
     }
@@ -77,7 +76,7 @@ public record NodeRuntime(Path javaHome, Path nodeJar, Optional<Path> cache) {
         return command(List.of(), arguments);
     }
 
-    /** The same with additional JVM options, which override the defaults. */
+    /** Returns the command that runs the node with additional JVM options, which override the defaults. */
     public List<String> command(List<String> jvmOptions, List<String> arguments) {
         List<String> command = new ArrayList<>();
         command.add(java().toString());

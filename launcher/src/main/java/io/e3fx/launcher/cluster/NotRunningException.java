@@ -1,6 +1,6 @@
 package io.e3fx.launcher.cluster;
 
-/** The cluster does not run, and the request needs a running one. */
+/** Thrown when an operation requires a running cluster, but the cluster is stopped. */
 public final class NotRunningException extends ClusterException {
 
     private static final long serialVersionUID = 1L;

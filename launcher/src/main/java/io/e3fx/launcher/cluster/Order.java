@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** An order to the owner of a local cluster. Immutable. */
+/** A command to the owner of a local cluster. Immutable. */
 public sealed interface Order {
 
     /** Executes commands. Thread-safe. */
@@ -15,9 +15,9 @@ public sealed interface Order {
     }
 
     /**
-     * Starts members that do not run, all of them before it waits for any: one alone may not be able to serve.
+     * Starts stopped members. All are started before any is awaited, because they may need each other for a quorum.
      *
-     * @param members at least one
+     * @param members not empty
      */
     record Start(List<String> members) implements Order {
         public Start {
@@ -31,39 +31,39 @@ public sealed interface Order {
     /** Starts a member after a delay, unless a {@link Start} names it first or the owner exits. Returns at once. */
     record StartAfter(String member, Duration delay) implements Order {}
 
-    /** Stops a member: asks it to end, kills it if it does not. */
+    /** Stops a member gracefully, and kills it after a timeout. */
     record Stop(String member) implements Order {}
 
-    /** Ends a member as a crash would. */
+    /** Kills a member to simulate a crash. */
     record Kill(String member) implements Order {}
 
-    /** Takes the processor away from a member (SIGSTOP): its process exists, but answers nothing. */
+    /** Suspends a member's process with SIGSTOP. */
     record Pause(String member) implements Order {}
 
-    /** Lets a paused member go on. */
+    /** Resumes a paused member with SIGCONT. */
     record Resume(String member) implements Order {}
 
     /** Transfers leadership to a member, and waits until it is the leader. */
     record Lead(String member) implements Order {}
 
-    /** Loses all messages between a member and the others, for a time. */
+    /** Temporarily drops all traffic between a member and its peers. */
     record Isolate(String member, Duration lasting) implements Order {}
 
-    /** Delays all messages between a member and the others, for a time. */
+    /** Temporarily delays all traffic between a member and its peers. */
     record Slow(String member, Duration by, Duration lasting) implements Order {}
 
-    /** Ends the faults on purpose, of one member or of all. */
+    /** Clears the injected faults of one member, or of all members if none is given. */
     record Heal(Optional<String> member) implements Order {}
 
-    /** Adds a member of this name, or of the next free one, and waits until it serves. */
+    /** Adds a member with the given or the next unused name, and waits until it is ready. */
     record Add(Optional<String> name) implements Order {}
 
-    /** Removes a member with its data. */
+    /** Removes a member and deletes its data. */
     record Remove(String member) implements Order {}
 
-    /** Removes a member with its data, and adds it again, empty and with a new ID. */
+    /** Removes a member, deletes its data, and adds it again with a new ID. */
     record Wipe(String member) implements Order {}
 
-    /** Stops all members; the cluster is not marked to stay any more. */
+    /** Stops all members and clears the detached marker. */
     record Down() implements Order {}
 }

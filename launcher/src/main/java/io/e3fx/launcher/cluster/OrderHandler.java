@@ -9,13 +9,13 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
-/** Carries out orders on a cluster that this process owns, and reports the result of each. Thread-safe. */
+/** Executes commands on a cluster that this process owns. Thread-safe. */
 final class OrderHandler implements Order.Receiver {
 
-    /** The answer to an order that ends the cluster. */
+    /** The response to a {@code down} command. */
     static final String ALL_STOPPED = "all members are stopped; the data is kept";
 
-    /** Enough for a cold Java process on a slow and busy machine, and a log to be read; usually a few seconds. */
+    /** Enough for a cold JVM to start and replay its log on a slow, busy machine. It usually takes seconds. */
     private static final Duration READY_DEADLINE = Duration.ofMinutes(2);
 
     private final LocalCluster cluster;
@@ -26,17 +26,17 @@ final class OrderHandler implements Order.Receiver {
         this.cluster = cluster;
     }
 
-    /** Ends all waits. */
+    /** Releases all waiting threads. */
     void close() {
         down.countDown();
     }
 
-    /** Returns when an order to go down was carried out, or this was closed. */
+    /** Waits until a {@code down} command has completed or this handler is closed. */
     void awaitDown() throws InterruptedException {
         down.await();
     }
 
-    /** The same, but false after this time. */
+    /** Waits until the cluster is down or this handler is closed. Returns false if the timeout expires first. */
     boolean awaitDown(Duration timeout) throws InterruptedException {
         return down.await(timeout.toNanos(), TimeUnit.NANOSECONDS);
     }
@@ -147,7 +147,7 @@ final class OrderHandler implements Order.Receiver {
         timer.start();
     }
 
-    /** Starts members. Those with an unfinished change come last, because finishing it takes a majority that serves. */
+    /** Starts members. Those with a pending membership change come last, because completing it requires a quorum. */
     private String start(List<String> names) throws ClusterException, InterruptedException {
         List<String> unfinished = new ArrayList<>();
         List<NodeProcess> started = new ArrayList<>();
@@ -173,7 +173,7 @@ final class OrderHandler implements Order.Receiver {
                 + (cluster.quorum().isThere() ? "" : "; " + cluster.quorum().sentence());
     }
 
-    /** The result of a start. Without a majority no member serves, through no fault of its own. */
+    /** Describes the result of a start. Without a quorum no member can become ready, so that is not a failure. */
     private String outcome(String name) throws ClusterException {
         if (!cluster.record().has(name)) {
             return name + " is no longer a member";

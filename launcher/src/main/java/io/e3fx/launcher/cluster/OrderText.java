@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** An order as one line of words. */
+/** Encodes a command as one line of space-separated words. */
 final class OrderText {
 
     private OrderText() {}
@@ -30,7 +30,7 @@ final class OrderText {
         };
     }
 
-    /** Reads what {@link #format} wrote; throws {@link IllegalArgumentException} for other texts. */
+    /** Parses the output of {@link #format}. Throws {@link IllegalArgumentException} if the line is malformed. */
     static Order parse(String line) {
         List<String> words = List.of(line.split(" ", -1));
         List<String> rest = words.subList(1, words.size());

@@ -20,9 +20,9 @@ record OtherClusterPorts(Map<Integer, String> owners) {
     }
 
     /**
-     * The neighbours of the cluster in this folder. Reads the file of each cluster once; a damaged one tells no ports.
+     * Collects the ports of all clusters except the given one. Reads each cluster's file once, and skips corrupt files.
      *
-     * @throws IOException when the folder above cannot be read
+     * @throws IOException if the parent directory cannot be read
      */
     static OtherClusterPorts of(Path folder) throws IOException {
         Path own = folder.toAbsolutePath();
@@ -38,13 +38,13 @@ record OtherClusterPorts(Map<Integer, String> owners) {
         return new OtherClusterPorts(owners);
     }
 
-    /** The folder above, which holds this cluster and its neighbours. */
+    /** Returns the parent directory, which contains all clusters. */
     static Path clusters(Path folder) {
         Path parent = folder.toAbsolutePath().getParent();
         return parent == null ? folder : parent;
     }
 
-    /** The cluster that has this port. */
+    /** Returns the name of the cluster to which the port is assigned. */
     Optional<String> owner(int port) {
         return Optional.ofNullable(owners.get(port));
     }

@@ -11,24 +11,24 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * The connection to the process that owns a cluster. Immutable.
+ * A client for the process that owns a cluster. Immutable.
  *
- * @param port where it takes orders
- * @param secret that orders must carry
+ * @param port the port on which the owner accepts commands
+ * @param secret authenticates each command
  */
 record OwnerLink(int port, String secret) {
 
     private static final Duration CONNECT_DEADLINE = Duration.ofSeconds(2);
 
-    /** A greeting is answered at once, even by a busy process. */
+    /** Even a busy owner responds to a greeting immediately. */
     private static final Duration GREETING_DEADLINE = Duration.ofSeconds(2);
 
-    /** Enough for a start that waits for a member to serve, on a slow and busy machine. */
+    /** Enough for a start command, which waits until the member is ready, on a slow, busy machine. */
     private static final Duration ANSWER_DEADLINE = Duration.ofMinutes(3);
 
     /**
-     * Finds the owner; absent when the cluster has none. A killed owner may have left its file, and its port may belong to
-     * another program by now; an owner that is too busy to answer counts.
+     * Finds the cluster's owner, if any. The port is probed, because a killed owner leaves its file behind and another
+     * program may now use the port. A live owner that is too busy to respond still counts.
      */
     static Optional<OwnerLink> find(ClusterFiles files) {
         return read(files).filter(link -> link.isHeard(files));
@@ -45,7 +45,6 @@ record OwnerLink(int port, String secret) {
         }
     }
 
-    /** Whether the cluster has an owner that takes orders. */
     static boolean isOwned(ClusterFiles files) {
         return find(files).isPresent();
     }
@@ -56,7 +55,7 @@ record OwnerLink(int port, String secret) {
             String answer = ask(socket, secret + " " + OwnerPort.GREETING + "\n");
             return answer.startsWith(OwnerPort.OK.trim());
         } catch (SocketTimeoutException _) {
-            // The owner is paused; or it was killed, and another program listens there in silence.
+            // Either the owner is paused, or it was killed and an unresponsive program now uses its port.
             return files.ownerPid().stream()
                     .anyMatch(pid -> ProcessHandle.of(pid).isPresent());
         } catch (IOException _) {
@@ -65,10 +64,10 @@ record OwnerLink(int port, String secret) {
     }
 
     /**
-     * Gives an order and waits until it is carried out.
+     * Sends a command and waits for it to complete.
      *
-     * @return the result; absent when no owner takes orders there, or no longer
-     * @throws ClusterException with the owner's words when it was not possible
+     * @return the result, or empty if no owner is listening
+     * @throws ClusterException with the owner's error message if the command fails
      */
     Optional<String> give(Order order) throws ClusterException {
         try (Socket socket = new Socket()) {

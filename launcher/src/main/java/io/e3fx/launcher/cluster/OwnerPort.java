@@ -17,28 +17,30 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Takes orders from the user's other processes: a port of 127.0.0.1, and a file with the port and a secret that only the user
- * can read. A connection carries one order: a line with the secret and the order's words. The answer is a line that begins
- * with {@code ok} or {@code error}. Orders may take as long as they need.
+ * Accepts commands from the user's other processes on a loopback port. The port and a secret are published in a file
+ * that only the user can read.
+ *
+ * <p>Each connection carries one line with the secret and a command. The response is one line that starts with {@code
+ * ok} or {@code error}. Commands run without a timeout.
  */
 final class OwnerPort implements AutoCloseable {
 
     static final String OK = "ok ";
     static final String ERROR = "error ";
 
-    /** Stands in the place of an order, and asks for nothing but an answer. */
+    /** A ping, sent in place of a command. */
     static final String GREETING = "hello";
 
     private static final int SECRET_BYTES = 32;
     private static final Duration REQUEST_DEADLINE = Duration.ofSeconds(5);
 
-    /** How long the last answers may take; a longer order is given up. */
+    /** How long closing waits for commands in progress before abandoning them. */
     private static final Duration LAST_ANSWERS = Duration.ofSeconds(1);
 
-    /** Longer than any order. */
+    /** Longer than any valid command. */
     private static final int MOST_LINE_CHARACTERS = 1024;
 
-    /** The most orders at a time; further ones are turned away. */
+    /** The maximum number of concurrent commands. Further connections are closed. */
     private static final int MOST_AT_ONCE = 16;
 
     private final ClusterFiles files;
@@ -48,7 +50,7 @@ final class OwnerPort implements AutoCloseable {
     private final ServerSocket socket;
     private final Thread listener = Thread.ofVirtual().name("orders").unstarted(this::listen);
 
-    /** Creates it; {@link #open} begins to listen. */
+    /** Binds the port. Commands are accepted after {@link #open}. */
     OwnerPort(ClusterFiles files, Order.Receiver receiver) throws IOException {
         this.files = files;
         this.receiver = receiver;
@@ -63,14 +65,14 @@ final class OwnerPort implements AutoCloseable {
         listener.start();
     }
 
-    /** Stops listening; the order that led here may still be answered. */
+    /** Stops listening, but lets the command that caused the shutdown send its response. */
     @Override
     public void close() {
         try {
             Files.deleteIfExists(files.orders());
             socket.close();
             if (listener.getState() != Thread.State.NEW) {
-                // The port is free once the listening thread has noticed.
+                // The port is released only when the listening thread returns from accept().
                 var _ = listener.join(LAST_ANSWERS);
             }
             if (free.tryAcquire(MOST_AT_ONCE, LAST_ANSWERS.toMillis(), TimeUnit.MILLISECONDS)) {
@@ -93,7 +95,7 @@ final class OwnerPort implements AutoCloseable {
                     connection.close();
                 }
             } catch (IOException _) {
-                // Closed, or a connection that ended before it began.
+                // The socket was closed, or a connection was aborted before it was accepted.
             }
         }
     }
@@ -106,7 +108,7 @@ final class OwnerPort implements AutoCloseable {
             String answerLine = answer.replace('\n', ' ') + "\n";
             connection.getOutputStream().write(answerLine.getBytes(StandardCharsets.UTF_8));
         } catch (IOException _) {
-            // The caller has gone.
+            // The client has disconnected.
         } finally {
             free.release();
         }

@@ -6,13 +6,12 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Wakes a paused process when the process that has paused it is gone, however that ended. A paused process cannot notice the
- * end of its owner; once awake it ends as the other members do. The guard is a shell that waits for the end of a pipe whose
- * other end is here.
+ * Resumes a paused member if its owner dies. A paused member cannot detect that its owner is gone; once resumed, it
+ * exits like the others. The guard is a shell that waits for EOF on a pipe from this process.
  */
 final class PauseGuard implements AutoCloseable {
 
-    /** Closing the guard kills the shell first, so the pipe's end means that this process was killed. */
+    /** Closing the guard kills the shell, so EOF on the pipe can only mean that this process was killed. */
     private static final String SCRIPT = "read -r _ || [ -e \"$2\" ] || kill -CONT \"$1\"";
 
     private final Process shell;
@@ -22,10 +21,10 @@ final class PauseGuard implements AutoCloseable {
     }
 
     /**
-     * Begins to watch.
+     * Starts guarding the process.
      *
-     * @param stay while this file exists, members outlive their owner, and a paused one stays paused
-     * @throws IOException when there is no shell
+     * @param stay the detached marker; while it exists, a paused member remains paused
+     * @throws IOException if the shell cannot be started
      */
     static PauseGuard over(long pid, Path stay) throws IOException {
         List<String> command = new ArrayList<>(DetachedProcess.awayFrom());
@@ -36,7 +35,7 @@ final class PauseGuard implements AutoCloseable {
                 .start());
     }
 
-    /** Ends the watch: the process goes on, or has ended in another way. */
+    /** Stops the guard, after the process was resumed or has exited. */
     @Override
     public void close() {
         shell.destroyForcibly();

@@ -3,19 +3,19 @@ package io.e3fx.launcher.cluster;
 import java.io.IOException;
 import java.util.Optional;
 
-/** The port for the other members. It is part of a member's identity, so the member has no other one when it is busy. */
+/** Checks a member's peer port. The port is part of the member's identity, so there is no fallback if it is in use. */
 final class PeerPort {
 
     private PeerPort() {}
 
-    /** Why a stopped member could not listen on its peer port, and what to do; absent when it can. */
+    /** Returns why a stopped member cannot bind its peer port, or empty if the port is free. */
     static Optional<Refusal> obstacle(MemberLayout member) {
         int port = member.ports().peerPort();
         PortProbe probe = PortProbe.ofLoopback();
         if (probe.isFree(port)) {
             return Optional.empty();
         }
-        // Earlier versions, or a person by hand, may have founded two clusters on one port.
+        // Older versions or manual edits may have assigned one port to two clusters.
         Optional<String> cluster = neighbour(member, port);
         return Optional.of(cluster.map(name -> Refusal.of(Refusal.Reason.PEER_PORT_OF_OTHER, port, name))
                 .orElseGet(() -> Refusal.of(

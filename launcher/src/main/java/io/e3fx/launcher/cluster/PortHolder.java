@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Finds the program that listens on a port, by Linux' {@code /proc}, which shows a user's own processes. */
+/** Finds the program that listens on a port. Uses Linux's {@code /proc}, so it sees only the user's own processes. */
 final class PortHolder {
 
     private static final Path PROC = Path.of("/proc");
@@ -37,7 +37,7 @@ final class PortHolder {
                     }
                 }
             } catch (IOException _) {
-                // Another system.
+                // Not Linux.
             }
         }
         return sockets.isEmpty() ? Optional.empty() : holderOf(sockets);
@@ -52,7 +52,7 @@ final class PortHolder {
                 }
             }
         } catch (IOException | DirectoryIteratorException _) {
-            // The program ended just now.
+            // The process has just exited.
         }
         return Optional.empty();
     }
@@ -65,7 +65,7 @@ final class PortHolder {
                 }
             }
         } catch (IOException | DirectoryIteratorException _) {
-            // The process is another user's, or ended just now.
+            // The process belongs to another user, or has just exited.
         }
         return false;
     }

@@ -17,24 +17,25 @@ import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
- * The ports that the members use from now on. Immutable.
+ * An assignment of ports to members. Immutable.
  *
- * @param ports by member's name, in the members' order
- * @param shifts the events for the user: a port that is busy, or belongs to another cluster, made a member take another one
+ * @param ports by member name, in member order
+ * @param shifts events that report the ports that were replaced because they are in use or belong to another cluster
  */
 record PortPlan(SequencedMap<String, MemberPorts> ports, List<ClusterEvent> shifts) {
 
-    /** Ports are passed over in steps that keep the last digit: 2379, 2389, 2399. */
+    /** Alternative ports keep the last digit: 2379, 2389, 2399. */
     private static final int STEP = 10;
 
     /**
-     * The steps above the wanted port. With them all candidates of the third member stay below 32768, where systems begin to
-     * lend ports to outgoing connections.
+     * The number of candidates above the requested port. Keeps the third member below the ephemeral range, which starts
+     * at 32768.
      */
     private static final int MAX_STEPS = 35;
 
     /**
-     * The steps below the wanted port, which come next. With them at least 127 clusters have places around the usual ports.
+     * The number of candidates below the requested port, which are tried next. Allows at least 127 clusters near the
+     * default ports.
      */
     private static final int MAX_STEPS_DOWN = 100;
 
@@ -46,7 +47,7 @@ record PortPlan(SequencedMap<String, MemberPorts> ports, List<ClusterEvent> shif
         shifts = List.copyOf(shifts);
     }
 
-    /** Plans a new cluster: the wanted ports, or the next ones that are free and no other cluster's. */
+    /** Assigns ports to a new cluster, skipping those that are in use or belong to another cluster. */
     static PortPlan founding(SequencedMap<String, MemberPorts> wanted, OtherClusterPorts otherPorts, PortProbe probe)
             throws ClusterException {
         Planner planner = new Planner(probe, otherPorts, wanted);
@@ -61,10 +62,10 @@ record PortPlan(SequencedMap<String, MemberPorts> ports, List<ClusterEvent> shif
     }
 
     /**
-     * Plans the start of an existing cluster: its peer ports stay, since they are part of the members' identity, and so do
-     * client ports, unless they are busy or a member's own one is free again.
+     * Assigns ports for a restart. Peer ports never change, because they are part of the members' identity. A client
+     * port changes only if it is in use, or if the member's preferred port is free again.
      *
-     * @param starting the members that are to be started; the ports of the others are not looked at
+     * @param starting the members about to be started; only their ports are checked
      */
     static PortPlan restarting(
             ClusterRecord cluster, Collection<String> starting, OtherClusterPorts otherPorts, PortProbe probe)
@@ -91,9 +92,7 @@ record PortPlan(SequencedMap<String, MemberPorts> ports, List<ClusterEvent> shif
     }
 
     /**
-     * Plans one more member, with ports that are free and no cluster's, running or not.
-     *
-     * @param cluster that it joins
+     * Assigns ports to a joining member, skipping those that are in use or belong to any cluster, running or stopped.
      */
     static PortPlan joining(ClusterRecord cluster, String name, OtherClusterPorts otherPorts, PortProbe probe)
             throws ClusterException {
@@ -105,7 +104,7 @@ record PortPlan(SequencedMap<String, MemberPorts> ports, List<ClusterEvent> shif
         return planner.plan(planner.ports);
     }
 
-    /** The client port of this member that another program holds. */
+    /** Returns the member's requested client port if it was replaced because it is in use. */
     OptionalInt busyClientPort(String member) {
         return shifts.stream()
                 .filter(PortShifted.class::isInstance)
@@ -122,7 +121,7 @@ record PortPlan(SequencedMap<String, MemberPorts> ports, List<ClusterEvent> shif
                 .anyMatch(p -> !probe.isFree(p.clientPort()) || !probe.isFree(p.peerPort()));
     }
 
-    /** Collects a plan, port by port. */
+    /** Builds a plan one port at a time. */
     private static final class Planner {
         private final PortProbe probe;
         private final OtherClusterPorts otherPorts;
@@ -133,7 +132,7 @@ record PortPlan(SequencedMap<String, MemberPorts> ports, List<ClusterEvent> shif
         /** The first wanted port that belongs to another cluster. */
         private Optional<Integer> others = Optional.empty();
 
-        /** Plans a new cluster. A port that another member wants is no substitute. */
+        /** Creates a planner for a new cluster. A port requested by one member is never another's fallback. */
         Planner(PortProbe probe, OtherClusterPorts otherPorts, Map<String, MemberPorts> wanted) {
             this.probe = probe;
             this.otherPorts = otherPorts;
@@ -143,7 +142,7 @@ record PortPlan(SequencedMap<String, MemberPorts> ports, List<ClusterEvent> shif
             });
         }
 
-        /** The same for an existing cluster; the own ports of its members are no substitutes, either. */
+        /** Creates a planner for an existing cluster. Its current and preferred ports are never used as fallbacks. */
         Planner(PortProbe probe, OtherClusterPorts otherPorts, ClusterRecord cluster) {
             this(probe, otherPorts, cluster.ports());
             cluster.members().forEach(member -> taken.add(member.ownClientPort()));

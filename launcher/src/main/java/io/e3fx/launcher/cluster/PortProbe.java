@@ -7,18 +7,18 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.Optional;
 
-/** Tells whether a port of 127.0.0.1 can be listened on. */
+/** Checks whether a port on 127.0.0.1 is available. */
 @FunctionalInterface
 interface PortProbe {
 
     boolean isFree(int port);
 
-    /** The program that has a busy port, where the system tells: its name and process ID. */
+    /** Returns the name and PID of the program that uses the port, if known. */
     default Optional<String> holder(int port) {
         return Optional.empty();
     }
 
-    /** Asks the system. */
+    /** Returns a probe that uses real sockets. */
     static PortProbe ofLoopback() {
         return new PortProbe() {
             @Override
@@ -34,8 +34,8 @@ interface PortProbe {
     }
 
     /**
-     * Whether a program answers on the port. Some systems let two processes bind one port, so the bind alone proves nothing
-     * there.
+     * Returns whether the port accepts connections. Some systems let two processes bind the same port, so a successful
+     * bind does not prove that it is free.
      */
     private static boolean answers(int port) {
         final int timeoutMillis = 200;

@@ -35,7 +35,7 @@ final class PortReservation implements AutoCloseable {
         return take(ThreadLocalRandom.current().nextInt(BLOCKS));
     }
 
-    /** The same, trying this block first. */
+    /** Reserves a block, starting the search at the given one. */
     static PortReservation take(int firstBlock) throws ClusterException {
         for (int i = 0; i < BLOCKS; i++) {
             try {

@@ -6,22 +6,22 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * The start of a process as Linux counts it: the boot, and clock ticks since then. Java computes a time of day from these by
- * the clock of the moment, so that time moves when the clock is set.
+ * The start time of a Linux process, as the boot ID and the clock ticks since boot. Unlike the start time that Java
+ * reports, it does not change when the system clock is adjusted.
  */
 final class ProcessBirth {
 
     private static final Path PROC = Path.of("/proc");
 
     /**
-     * The place behind the program's name, which is in brackets and may hold anything: the state is field 3, this is field
-     * 22.
+     * The index of the start time (field 22) counted from the state (field 3). Counting starts there because the
+     * preceding program name may contain any character.
      */
     private static final int START_TIME = 22 - 3;
 
     private ProcessBirth() {}
 
-    /** The start of this process; absent on other systems, and when there is no such process. */
+    /** Returns the start time of the process, or empty if it does not exist or the system is not Linux. */
     static Optional<String> of(long pid) {
         try {
             String boot =
@@ -34,8 +34,8 @@ final class ProcessBirth {
     }
 
     /**
-     * The start in the text of a file {@code /proc/PID/stat}. Absent for a process that has ended and whose parent has not
-     * collected it, as happens in containers without an init: Java takes it for alive.
+     * Extracts the start time from the content of {@code /proc/PID/stat}. Empty for a zombie process, which Java
+     * reports as alive; zombies are common in containers without an init process.
      */
     static Optional<String> ticks(String stat) {
         int end = stat.lastIndexOf(") ");

@@ -4,12 +4,10 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * Tells a process from a later one with the same process ID. Immutable.
+ * Distinguishes a process from a later one that reuses its PID. Immutable.
  *
- * @param pid the process ID, which the system gives to another process later
- * @param startedAt when the process began, by the system, to the millisecond; the system says something else after its clock
- *     was set
- * @param birth the same, independent of the clock, where the system tells it; see {@link ProcessBirth}
+ * @param startedAt the start time in millisecond precision; the reported value changes if the system clock is adjusted
+ * @param birth a start time that is independent of the clock, if available; see {@link ProcessBirth}
  */
 record ProcessIdentity(long pid, Instant startedAt, Optional<String> birth) {
 
@@ -17,7 +15,7 @@ record ProcessIdentity(long pid, Instant startedAt, Optional<String> birth) {
         startedAt = Instant.ofEpochMilli(startedAt.toEpochMilli());
     }
 
-    /** The identity of a running process; the epoch stands for a beginning that the system does not tell. */
+    /** Returns the identity of a running process. An unknown start time is recorded as the epoch. */
     static ProcessIdentity of(ProcessHandle process) {
         return new ProcessIdentity(
                 process.pid(), process.info().startInstant().orElse(Instant.EPOCH), ProcessBirth.of(process.pid()));

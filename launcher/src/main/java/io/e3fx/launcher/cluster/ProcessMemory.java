@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.OptionalLong;
 
-/** How much memory a process has, as the system tells it. */
+/** Reads the memory usage of a process from the operating system. */
 public final class ProcessMemory {
 
     private static final String RESIDENT = "VmRSS:";
@@ -15,7 +15,7 @@ public final class ProcessMemory {
 
     private ProcessMemory() {}
 
-    /** The bytes in physical memory; absent when the process has ended or the system does not tell. */
+    /** Returns the resident set size, or empty if it is unavailable or the process has exited. */
     public static OptionalLong residentBytes(long pid) {
         Path status = Path.of("/proc", Long.toString(pid), "status");
         try {
@@ -50,7 +50,7 @@ public final class ProcessMemory {
         }
     }
 
-    /** The digits of a text, whatever groups them. */
+    /** Parses the digits in the text, ignoring separators and units. */
     private static long kibibytes(String text) {
         return Long.parseLong(text.replaceAll("[^0-9]", ""));
     }

@@ -37,15 +37,14 @@ public sealed interface ProcessState {
     record Paused(long pid) implements ProcessState {}
 
     /**
-     * The process ended without being asked, or could not be started.
+     * The process exited unexpectedly or could not be started.
      *
-     * @param exitCode its exit status, above 128 on POSIX systems: 128 and the number of the signal that ended it;
-     *     absent when its owner at that time was another
-     * @param lastLogLines the end of what it wrote
-     * @param obstacle what kept it from being started, if that is known
+     * @param exitCode the exit status, which on POSIX systems is 128 plus the signal number after a signal; empty if
+     *     another owner started the process
+     * @param obstacle the reason why the process could not be started, if known
      */
     record Failed(OptionalInt exitCode, List<String> lastLogLines, Optional<Refusal> obstacle) implements ProcessState {
-        /** The exit status of a process that could not be started, as shells have it. */
+        /** The exit status that shells use for a process that could not be started. */
         static final int NOT_STARTED = 127;
 
         private static final int KILLED = 137;
@@ -57,7 +56,6 @@ public sealed interface ProcessState {
             lastLogLines = List.copyOf(lastLogLines);
         }
 
-        /** The failure of a process that was started, as far as that is known. */
         public Failed(OptionalInt exitCode, List<String> lastLogLines) {
             this(exitCode, lastLogLines, Optional.empty());
         }
@@ -66,13 +64,13 @@ public sealed interface ProcessState {
             return new Failed(OptionalInt.of(NOT_STARTED), List.of(obstacle.sentence()), Optional.of(obstacle));
         }
 
-        /** The failure of the member of this name and its last words, as a sentence. */
+        /** Describes the failure of the named member, including the cause if known. */
         public String sentence(String member) {
             return member + " " + end(exitCode)
                     + lastWords().map(line -> ": " + line).orElse("");
         }
 
-        /** The line that says why it ended; absent when it was killed and had no time to say anything. */
+        /** Returns the log line that explains the exit. Empty if the process was killed or logged no cause. */
         public Optional<String> lastWords() {
             return exitCode.equals(OptionalInt.of(KILLED)) || lastLogLines.isEmpty()
                     ? Optional.empty()
@@ -91,7 +89,7 @@ public sealed interface ProcessState {
             };
         }
 
-        /** One line for the user about the member that this happened to, with the file that says more. */
+        /** Describes the failure in one line that includes the path of the member's log. */
         String explain(MemberLayout member) {
             return sentence(member.name()) + " (log: " + member.logFile() + ")";
         }

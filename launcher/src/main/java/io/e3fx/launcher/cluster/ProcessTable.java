@@ -10,9 +10,9 @@ import java.util.OptionalInt;
 import java.util.SequencedMap;
 
 /**
- * The last process of each member, for programs that look at a cluster from outside or find it again. Immutable.
+ * The most recent process of each member, recorded so that other programs can inspect or adopt it. Immutable.
  *
- * @param runs by member's name; a member that was never started has none
+ * @param runs by member name; has no entry for a member that was never started
  */
 record ProcessTable(SequencedMap<String, Run> runs) {
 
@@ -21,21 +21,19 @@ record ProcessTable(SequencedMap<String, Run> runs) {
     /**
      * One process of a member.
      *
-     * @param process its identity
-     * @param end how it ended, as far as an owner has seen it
+     * @param end how the process exited, if an owner observed that
      */
     record Run(ProcessIdentity process, Optional<End> end) {}
 
     /**
-     * How a process ended.
+     * How a process exited.
      *
-     * @param isAsked whether an owner had asked for it
-     * @param exitCode its status; absent when no owner saw it
-     * @param lastWords the line that says why it ended by itself
+     * @param isAsked whether an owner requested the exit
+     * @param exitCode the exit status, if an owner observed it
+     * @param lastWords the log line that explains an unexpected exit
      */
     record End(boolean isAsked, OptionalInt exitCode, Optional<String> lastWords) {
 
-        /** An end without last words. */
         End(boolean isAsked, OptionalInt exitCode) {
             this(isAsked, exitCode, Optional.empty());
         }
@@ -78,7 +76,10 @@ record ProcessTable(SequencedMap<String, Run> runs) {
                 .withoutNulls();
     }
 
-    /** Reads what {@link #render} wrote; throws {@link IOException} or {@link IllegalArgumentException} for other texts. */
+    /**
+     * Parses the output of {@link #render}. Throws {@link IOException} or {@link IllegalArgumentException} if the text
+     * is malformed.
+     */
     static ProcessTable parse(String text) throws IOException {
         JsonObject json = JsonObject.parse(text);
         SequencedMap<String, Run> runs = new LinkedHashMap<>();

@@ -7,7 +7,7 @@ import java.io.IOException;
 import java.util.Optional;
 import java.util.OptionalInt;
 
-/** Keeps the file of the members' last processes up to date. Thread-safe. */
+/** Keeps {@code processes.json} up to date. Thread-safe. */
 final class ProcessTableFile {
 
     private final ClusterFiles files;
@@ -19,7 +19,7 @@ final class ProcessTableFile {
         this.runs = files.runs();
     }
 
-    /** Notes an event that concerns a process. */
+    /** Records the start or exit of a process, and ignores other events. */
     void note(ClusterEvent event) {
         switch (event) {
             case ClusterEvent.ProcessStarted(var member, var pid) -> began(member, pid);
@@ -47,7 +47,9 @@ final class ProcessTableFile {
         }
     }
 
-    /** Leaves the file to another owner: a process that this one has left running may end at any time. */
+    /**
+     * Stops updating the file, so that the later exit of a detached member does not overwrite the next owner's data.
+     */
     synchronized void close() {
         isClosed = true;
     }
@@ -77,7 +79,7 @@ final class ProcessTableFile {
             System.getLogger(ProcessTableFile.class.getName())
                     .log(System.Logger.Level.WARNING, "member status may be out of date: " + e.getMessage());
         } catch (IOException _) {
-            // The file only helps others to look; the members themselves report a full disk.
+            // The file is only informational, and the members themselves report a full disk.
         }
     }
 }

@@ -1,19 +1,14 @@
 package io.e3fx.launcher.cluster;
 
-/**
- * How many members of a cluster run. Immutable.
- *
- * @param members how many there are
- * @param running how many have a process that is not paused
- */
+/** The size of a cluster, and the number of its members that are running and not paused. Immutable. */
 public record Quorum(int members, int running) {
 
-    /** Whether the members that run are a majority. */
+    /** Returns whether a majority of the members is running. */
     public boolean isThere() {
         return running > members / 2;
     }
 
-    /** A line for the user. */
+    /** Describes the quorum for the user, in one line. */
     public String sentence() {
         String count = running + " of " + members + (members == 1 ? " member running" : " members running");
         return isThere() ? count : count + "; without a quorum, reads and writes fail";

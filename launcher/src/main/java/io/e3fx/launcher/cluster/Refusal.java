@@ -3,14 +3,14 @@ package io.e3fx.launcher.cluster;
 import java.util.List;
 
 /**
- * Why a local cluster cannot do what was asked, for callers with words of their own. Immutable.
+ * The structured reason why an operation on a local cluster was rejected, for callers that supply their own text.
+ * Immutable.
  *
- * @param reason what is in the way
- * @param values the names and numbers of its sentence, in their order
+ * @param values the arguments of the reason's message template, in order
  */
 public record Refusal(Reason reason, List<String> values) {
 
-    /** What is in the way, as the command line says it. */
+    /** The possible reasons, each with its message template for the command line. */
     public enum Reason {
         IN_USE("this cluster is already running (process %s): use it at %s, or stop it from that process"),
         BEING_STARTED("this cluster is being started by another process"),
@@ -44,7 +44,7 @@ public record Refusal(Reason reason, List<String> values) {
                 reason, List.of(values).stream().map(Object::toString).toList());
     }
 
-    /** One line for a terminal: why, and what to do. */
+    /** Returns the one-line message for the command line. */
     public String sentence() {
         return reason.sentence.formatted(values.toArray());
     }

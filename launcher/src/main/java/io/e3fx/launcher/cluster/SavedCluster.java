@@ -17,19 +17,20 @@ import java.util.Arrays;
 import java.util.Optional;
 
 /**
- * A file that a new cluster can start from: a snapshot or database of etcd, or a file of {@code e3fx save}. The latter has a word
- * and its format number first and a SHA-256 last; only members read the rest. Immutable.
+ * A file from which a new cluster can be bootstrapped: an etcd snapshot or database, or the output of {@code e3fx
+ * save}. The latter starts with a magic string and a format version and ends with a SHA-256 hash; only members parse
+ * the content in between. Immutable.
  *
- * @param file the file, or etcd's data directory
+ * @param file the file, or an etcd data directory
  */
 public record SavedCluster(Path file) {
 
     private static final byte[] WORD = "e3fx-snap".getBytes(US_ASCII);
 
-    /** The newest that members of this version read. */
+    /** The newest format version that members can read. */
     private static final int NEWEST_FORM = 3;
 
-    /** What a member counts for each version beside its key and value, with a lease. */
+    /** The overhead that a member counts for each version of a leased key, in addition to the key and value. */
     private static final int VERSION_BYTES = 184;
 
     private static final int DIGEST_BYTES = 32;
@@ -93,10 +94,10 @@ public record SavedCluster(Path file) {
     }
 
     /**
-     * Copies the file for the user alone, since it holds hashes of passwords. The copy is complete or not there.
+     * Atomically replaces {@code target} with a copy of the file. Only the user can read the copy, because it contains
+     * password hashes.
      *
-     * @param target replaced
-     * @throws ClusterException with a line for the user
+     * @throws ClusterException with a message for the user
      */
     void copyTo(Path target) throws ClusterException {
         try {

@@ -8,22 +8,21 @@ import java.time.Duration;
 import java.util.Locale;
 import java.util.stream.Stream;
 
-/** The signals that Java itself cannot send. */
+/** Sends SIGSTOP and SIGCONT, for which Java has no API. */
 final class Signals {
 
-    /** How long a pause waits for the threads, at most: far longer than any system needs. */
+    /** The maximum wait for all threads to stop; far longer than any system needs. */
     private static final Duration STOPPING = Duration.ofSeconds(5);
 
     private static final Duration STOPPING_PAUSE = Duration.ofMillis(2);
 
     private Signals() {}
 
-    /** Whether this system can stop a process for a while. */
     static boolean canPause() {
         return !System.getProperty("os.name").toLowerCase(Locale.ROOT).contains("win");
     }
 
-    /** Takes the processor away from a process until {@link #resume}; when this returns, none of its threads runs. */
+    /** Suspends a process until {@link #resume}, and waits for all of its threads to stop. */
     static void pause(long pid) throws ClusterException, InterruptedException {
         send("-STOP", pid);
         long end = System.nanoTime() + STOPPING.toNanos();
@@ -33,8 +32,8 @@ final class Signals {
     }
 
     /**
-     * Whether all threads have stopped: on a busy machine a thread may run on for a moment after the signal. True where the
-     * system does not tell.
+     * Returns whether all threads have stopped, or true if that cannot be determined. On a busy machine a thread may
+     * keep running briefly after the signal.
      */
     private static boolean areThreadsPaused(long pid) {
         Path threads = Path.of("/proc", Long.toString(pid), "task");
@@ -49,7 +48,7 @@ final class Signals {
             }
             return true;
         } catch (IOException _) {
-            return false; // One has ended just now.
+            return false; // A thread has just exited.
         }
     }
 
@@ -57,7 +56,7 @@ final class Signals {
         send("-CONT", pid);
     }
 
-    /** Whether a process is paused, whoever did that; false where the system does not tell. */
+    /** Returns whether the process is suspended, no matter by whom; false if that cannot be determined. */
     static boolean isPaused(long pid) {
         Path stat = Path.of("/proc", Long.toString(pid), "stat");
         try {
@@ -69,7 +68,7 @@ final class Signals {
         }
     }
 
-    /** The word behind the program's name, which is in brackets and may hold anything. */
+    /** Extracts the state field. It follows the program name, which is in parentheses and may contain any character. */
     private static String stateInProc(String stat) {
         int end = stat.lastIndexOf(") ");
         return end < 0 ? "" : stat.substring(end + 2, Math.min(stat.length(), end + 3));

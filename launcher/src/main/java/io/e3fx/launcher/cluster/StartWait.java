@@ -6,21 +6,20 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Waits for members that were started, but not for those that ended or are paused, and for none while no majority runs.
- * Confined to one thread.
+ * Waits for started members to become ready. Ignores members that have exited or are paused, and gives up if there is
+ * no quorum. Confined to one thread.
  *
- * @param members that were started
- * @param quorum of the whole cluster, at the moment
- * @param events hears from time to time which members are missing
+ * @param quorum supplies the current quorum of the whole cluster
+ * @param events is notified periodically of the members that are still starting
  */
 record StartWait(List<NodeProcess> members, Supplier<Quorum> quorum, Consumer<ClusterEvent> events) {
 
-    /** For callers who wait until the members serve, however slow the machine is. */
+    /** An effectively infinite deadline. */
     static final Duration FOREVER = Duration.ofDays(365);
 
     private static final Duration PAUSE = Duration.ofMillis(100);
 
-    /** How often the missing members are reported; three members of a slow machine start in less. */
+    /** How often members that are still starting are reported. Three members start sooner, even on a slow machine. */
     private static final Duration NEWS_INTERVAL = Duration.ofSeconds(20);
 
     StartWait {
@@ -28,10 +27,10 @@ record StartWait(List<NodeProcess> members, Supplier<Quorum> quorum, Consumer<Cl
     }
 
     /**
-     * Returns when all members serve that can; each member's status shows the result.
+     * Waits until no more members can become ready. Each member's status reports its result.
      *
-     * @param patience how long members that serve wait for the others
-     * @param deadline how long it may take in any case
+     * @param patience how long to wait for the remaining members once one is ready
+     * @param deadline the overall timeout
      */
     void await(Duration patience, Duration deadline) throws InterruptedException {
         long begin = System.nanoTime();
@@ -59,8 +58,8 @@ record StartWait(List<NodeProcess> members, Supplier<Quorum> quorum, Consumer<Cl
     }
 
     /**
-     * Whether the wait is in vain: no majority runs, and all members have answered. One that has not may still end, and that
-     * must be reported, too.
+     * Returns true if there is no quorum and all starting members are listening. A member that is not listening yet is
+     * still awaited, so that a failed start is reported.
      */
     private boolean isInVain(List<NodeProcess> starting) {
         return !quorum.get().isThere() && starting.stream().allMatch(NodeProcess::isListening);

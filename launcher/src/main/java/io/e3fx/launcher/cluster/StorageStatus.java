@@ -6,11 +6,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Whether a cluster can store more, at one moment.
+ * The state of a cluster's quota and disk at one moment.
  *
- * @param cluster its name
- * @param quota empty when no member responds
- * @param isDiskFull whether the disk has less space than the next files of the Raft logs need
+ * @param cluster the cluster's name
+ * @param quota empty if no member responds
+ * @param isDiskFull whether the disk lacks space for the next Raft log segments
  */
 public record StorageStatus(String cluster, Optional<SpaceQuota> quota, boolean isDiskFull) {
 
@@ -21,7 +21,7 @@ public record StorageStatus(String cluster, Optional<SpaceQuota> quota, boolean 
         return quota.map(SpaceQuota::alarms).orElse(List.of());
     }
 
-    /** What keeps the cluster from taking writes, each with its remedy. */
+    /** Returns the problems that prevent writes, each with its remedy. */
     public List<MachineFinding> problems() {
         List<MachineFinding> problems = new ArrayList<>();
         if (isDiskFull) {

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class TemporaryCluster implements AutoCloseable {
 
-    /** How long members that are ready wait for the others. */
+    /** How long to wait for the remaining members once one is ready. */
     private static final Duration START_TIMEOUT = Duration.ofMinutes(2);
 
     private final ClusterHome home;

@@ -4,15 +4,15 @@ import io.e3fx.text.Durations;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 
-/** Times as people write them in commands: {@code 200ms}, {@code 60s}, {@code 5m}, {@code 1h}, {@code 1m30s}. */
+/** Durations in command-line syntax: {@code 200ms}, {@code 60s}, {@code 5m}, {@code 1h}, {@code 1m30s}. */
 public final class TimeSpan {
 
     private TimeSpan() {}
 
     /**
-     * Reads a time.
+     * Parses a non-negative duration.
      *
-     * @throws IllegalArgumentException with a line for the user
+     * @throws IllegalArgumentException with a message for the user
      */
     public static Duration parse(String text) {
         return Durations.parse(text)
@@ -22,7 +22,7 @@ public final class TimeSpan {
                 .truncatedTo(ChronoUnit.MILLIS);
     }
 
-    /** Writes a time that is not negative, to the millisecond, such that {@link #parse} reads it. */
+    /** Formats a non-negative duration with millisecond precision, in the syntax that {@link #parse} accepts. */
     public static String format(Duration time) {
         StringBuilder text = new StringBuilder();
         append(text, time.toHours(), "h");

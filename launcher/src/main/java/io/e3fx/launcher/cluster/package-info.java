@@ -1,6 +1,6 @@
 /**
- * Clusters on this machine: {@link io.e3fx.launcher.cluster.LocalCluster} starts, watches and stops the processes of
- * the members; the node is known only as a Java home, a folder of jars and flags.
+ * Local clusters. {@link io.e3fx.launcher.cluster.LocalCluster} starts, monitors and stops the member processes. The
+ * node is treated as an external program, defined by a Java home, a directory of jars and flags.
  */
 @NullMarked
 package io.e3fx.launcher.cluster;

@@ -24,7 +24,7 @@ record Baseline(List<String> names, Map<String, RaftStatus> statuses) {
         statuses = Map.copyOf(statuses);
     }
 
-    /** The other methods require that this is empty. */
+    /** Returns why the experiment must not run, if anything prevents it. The other methods assume that nothing does. */
     Optional<Rejected> obstacle(Experiment experiment) {
         List<String> silent =
                 names.stream().filter(name -> !statuses.containsKey(name)).toList();
@@ -74,7 +74,7 @@ record Baseline(List<String> names, Map<String, RaftStatus> statuses) {
         return followers().getLast();
     }
 
-    /** The fewest followers without which the rest are no majority. */
+    /** Returns the smallest set of followers whose loss breaks the quorum. */
     List<String> quorumBreakers() {
         return followers().subList(0, names.size() - names.size() / 2);
     }

@@ -24,7 +24,7 @@ import java.util.Set;
  */
 final class Injector {
 
-    /** By how much a fault outlasts the hold time if nobody heals it; more than the measurements take. */
+    /** How long an unhealed fault outlasts the hold time; longer than the measurements take. */
     static final Duration GRACE = Duration.ofSeconds(30);
 
     /** Enough for a cold JVM to start and fetch a snapshot on a busy machine. */
@@ -96,7 +96,7 @@ final class Injector {
             while (!faults.isEmpty()
                     && isClusterRunning()
                     && progress.since(start).compareTo(HEAL_DEADLINE) < 0) {
-                // All faults first: a member cannot catch up without a quorum.
+                // Undo all faults first, because a member cannot catch up without a quorum.
                 for (Map.Entry<String, Fault> fault : faults.entrySet()) {
                     if (!undone.contains(fault.getKey()) && undo(fault.getKey(), fault.getValue())) {
                         undone.add(fault.getKey());

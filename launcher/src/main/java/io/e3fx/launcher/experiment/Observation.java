@@ -21,7 +21,7 @@ public sealed interface Observation {
         WRITE
     }
 
-    /** One request to one member; it succeeded, or failed or timed out, after this time. */
+    /** The result and latency of one request to one member. */
     record Request(String member, Operation operation, boolean isServed, Duration took) implements Observation {}
 
     /** Reads were not measured, because they need a login. */
@@ -35,7 +35,7 @@ public sealed interface Observation {
      */
     record Writes(long acknowledged, long failed, Duration longestWait) implements Observation {}
 
-    /** The most Raft entries by which the member was seen to lag behind the leader. */
+    /** The member's maximum observed lag behind the leader, in Raft entries. */
     record Lag(String member, long entries) implements Observation {}
 
     /** The member had applied all committed entries this long after it was started, healed or wiped. */

@@ -5,10 +5,10 @@ import java.util.List;
 /** How an experiment ended. Immutable. */
 public sealed interface Outcome {
 
-    /** It ran to its end, and the cluster is healed. */
+    /** The experiment ran to completion, and the cluster is healed. */
     record Completed(boolean isAsExpected) implements Outcome {}
 
-    /** It was cancelled, and the cluster is healed. */
+    /** The experiment was cancelled, and the cluster is healed. */
     record Cancelled() implements Outcome {}
 
     /** A step failed, and the cluster is healed. */
@@ -25,9 +25,9 @@ public sealed interface Outcome {
     }
 
     /**
-     * It did not start, and nothing was changed.
+     * The experiment did not start, and nothing was changed.
      *
-     * @param subjects the members or alarms that the reason is about, if any
+     * @param subjects the members or alarms that the reason refers to, if any
      */
     record Rejected(Reason reason, List<String> subjects) implements Outcome {
         public Rejected {
@@ -50,11 +50,11 @@ public sealed interface Outcome {
         UNHEALTHY,
         ALARM,
         DISK_FULL,
-        /** The voters are not exactly the launcher's members, so its idea of a majority would be wrong. */
+        /** The voters differ from the members that the launcher manages, so it would miscalculate the quorum. */
         OTHER_VOTERS,
-        /** Of a wipe only: a joining member must be given all members, and the launcher does not know the learners. */
+        /** Wipe only: a joining member needs the full member list, and the launcher does not know the learners. */
         LEARNERS,
-        /** Of a wipe only: these members have not fsynced all that the wiped one has committed. */
+        /** Wipe only: some members have not fsynced all entries that the target has committed. */
         NOT_REPLICATED
     }
 }

@@ -68,7 +68,7 @@ final class Preflight {
         try (Probes probes = new Probes(layout, Probes.PATIENT)) {
             Baseline baseline = new Baseline(names, statuses(probes, names));
             for (int sample = 1; sample < MAX_SAMPLES && isBehind(baseline, experiment); sample++) {
-                // The target first, so that the others have had time to receive all that it had.
+                // Sample the target first, so that the others have time to receive all of its entries.
                 List<String> order = new ArrayList<>(baseline.others(baseline.target()));
                 order.addFirst(baseline.target());
                 baseline = new Baseline(names, statuses(probes, order));

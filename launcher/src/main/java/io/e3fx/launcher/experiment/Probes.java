@@ -63,7 +63,7 @@ final class Probes implements AutoCloseable {
         }
     }
 
-    /** The one of these members that leads in the highest term. */
+    /** Returns the leader with the highest term among the given members. */
     Optional<Observation.Leader> leader(List<String> members) throws InterruptedException {
         Optional<Observation.Leader> leader = Optional.empty();
         for (String member : members) {

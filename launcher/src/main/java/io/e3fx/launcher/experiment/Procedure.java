@@ -152,7 +152,7 @@ final class Procedure implements AutoCloseable {
         return tally.writes().failed() == 0;
     }
 
-    /** Asked before the fault, while a denial cannot be mistaken for an outage. */
+    /** Called before the fault is injected, while a permission error cannot be mistaken for an outage. */
     private boolean canRead() throws InterruptedException {
         return patient.request(before.leader(), Operation.SERIALIZABLE_READ).isPresent();
     }
@@ -197,7 +197,7 @@ final class Procedure implements AutoCloseable {
         progress.observed(tally.writes(), expectation.test(tally));
     }
 
-    /** The leader among these members, when the condition holds or the deadline has passed. */
+    /** Polls the members until the condition holds or the deadline passes, and returns the leader at that time. */
     private Optional<Observation.Leader> awaitLeader(
             List<String> members, Predicate<Optional<Observation.Leader>> condition)
             throws CancelledException, InterruptedException {

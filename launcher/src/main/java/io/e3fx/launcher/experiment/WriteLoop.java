@@ -37,7 +37,7 @@ final class WriteLoop implements AutoCloseable {
         }
     }
 
-    /** Writes once more, so that the result includes the present. */
+    /** Performs one more write and returns the up-to-date tally. */
     WriteTally write() throws InterruptedException {
         lock.lockInterruptibly();
         try {

@@ -16,7 +16,10 @@ import java.util.OptionalLong;
 
 /** Measures a live cluster by reading every key and value once. Thread-safe. */
 public final class ClusterScan {
-    /** The member works for the scan during at most a quarter of the time, and a busy member slows the scan down. */
+    /**
+     * Each pause is this multiple of the last page's latency, so the scan takes at most a quarter of the member's time
+     * and slows down when the member is busy.
+     */
     private static final int PAUSE_FACTOR = 3;
 
     private final V3Client client;
@@ -25,13 +28,12 @@ public final class ClusterScan {
 
     /** Reads a member's quota from its metrics, because Status reports it only since etcd 3.6. */
     public interface Quotas {
-        /** Absent if it cannot be read. */
+        /** Returns the quota in bytes, or empty if it cannot be read. */
         OptionalLong read(Endpoint member) throws InterruptedException;
     }
 
     /** Waits between two pages. */
     public interface Pause {
-        /** Returns after this time. */
         void sleep(Duration time) throws InterruptedException;
     }
 
@@ -41,7 +43,6 @@ public final class ClusterScan {
         void scanned(long keys, long knownKeys);
     }
 
-    /** Sends nothing yet. */
     public ClusterScan(V3Client client, Quotas quotas, Pause pause) {
         this.client = client;
         this.quotas = quotas;

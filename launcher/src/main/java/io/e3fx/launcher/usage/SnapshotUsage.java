@@ -18,7 +18,7 @@ public final class SnapshotUsage {
     /** The usage of a prefix; its {@link Space} is always that of the whole file. */
     public static Usage of(SnapshotIndex index, Bytes prefix, char separator) throws InterruptedException {
         long revision = index.file().info().revision();
-        // The sort is stable, so of the rows of one key the newest comes last.
+        // The sort is stable, so each key's newest row comes last.
         List<Row> rows = Stream.concat(
                         index.changesFrom(0).stream().filter(Row::isDeletion), index.range(ZERO, ZERO, revision))
                 .sorted(Comparator.comparing(Row::key, ByteString.unsignedLexicographicalComparator()))

@@ -24,22 +24,21 @@ public record Space(long databaseBytes, List<Part> parts, OptionalLong quotaByte
         LIVE,
         /** Earlier versions and deleted keys in a snapshot. */
         HISTORY,
-        /** What a member uses beyond the live data. */
+        /** The space that a member uses in addition to the live data. */
         HISTORY_AND_OVERHEAD,
-        /** The same after a partial scan, so it includes the keys that were not read. */
+        /** After a partial scan: history, overhead and the keys that were not read. */
         UNSCANNED,
-        /** What defragmenting a member releases. */
+        /** The space that defragmentation would release. */
         FREE,
         /** The rest of a snapshot. */
         FREE_AND_OVERHEAD;
 
-        /** Whether it is derived from a size that the member reports, which does not belong to one revision. */
+        /** Returns whether the size is derived from the member's status, which is not tied to the scanned revision. */
         public boolean isEstimate() {
             return this == HISTORY_AND_OVERHEAD || this == UNSCANNED;
         }
     }
 
-    /** A part of the database. */
     public record Part(Kind kind, long bytes) {}
 
     public Space {
@@ -69,7 +68,7 @@ public record Space(long databaseBytes, List<Part> parts, OptionalLong quotaByte
                 quota);
     }
 
-    /** What to compare the size with: the quota, or etcd's default if that is unknown. Absent if the quota is disabled. */
+    /** Returns the quota, or etcd's default if the quota is unknown. Empty if the quota is disabled. */
     public OptionalLong limitBytes() {
         long limit = quotaBytes.orElse(DEFAULT_QUOTA_BYTES);
         return limit == Long.MAX_VALUE ? OptionalLong.empty() : OptionalLong.of(limit);

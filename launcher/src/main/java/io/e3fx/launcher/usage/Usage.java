@@ -23,7 +23,7 @@ public record Usage(
         boolean isRestricted,
         Optional<Space> space) {
 
-    /** The most keys in {@link #largest} and in {@link #mostRewritten}. */
+    /** The maximum length of {@link #largest} and {@link #mostRewritten}. */
     public static final int MAX_RANKED_KEYS = 100;
 
     public Usage {
@@ -31,7 +31,7 @@ public record Usage(
         mostRewritten = List.copyOf(mostRewritten);
     }
 
-    /** Whether it was read from a file, so that the history of each prefix is known. */
+    /** Returns whether the usage was read from a file, in which case the history size of each prefix is known. */
     public boolean isSnapshot() {
         return member.isEmpty();
     }

@@ -17,11 +17,10 @@ import java.util.List;
 public record UsageNode(
         Kind kind, Bytes name, long keys, long bytes, long historyBytes, long version, List<UsageNode> children) {
 
-    /** What a node stands for. */
     public enum Kind {
         PREFIX,
         KEY,
-        /** All that is in a prefix and is not listed separately. */
+        /** The remainder of a prefix that is not listed separately. */
         OTHER
     }
 
@@ -34,7 +33,7 @@ public record UsageNode(
         return bytes + historyBytes;
     }
 
-    /** This prefix with only these children, and one of {@link Kind#OTHER} for what they leave. */
+    /** Returns a copy with the given children, plus a {@link Kind#OTHER} child for the remainder. */
     public UsageNode withChildren(List<UsageNode> listed) {
         UsageNode other = new UsageNode(
                 Kind.OTHER,

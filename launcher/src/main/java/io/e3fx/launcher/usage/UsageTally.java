@@ -124,7 +124,7 @@ final class UsageTally {
         return List.copyOf(mostRewritten);
     }
 
-    /** The node is a child of the longest open prefix. */
+    /** Adds a finished node to the longest open prefix, and drops the smallest nodes beyond the limits. */
     private void complete(Node node) {
         node.sequence = sequence++;
         NavigableSet<Node> siblings = open.element().children;

@@ -9,11 +9,11 @@ import java.io.InputStream;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 
-/** One kept connection on which requests go one after the other. As little work as can be: it shares the processors. */
+/** A persistent connection for sequential requests. Does minimal work, because it shares the CPUs with the members. */
 final class HttpConnection implements AutoCloseable {
     private static final int MOST_HEADER_BYTES = 8192;
 
-    /** Longer than an election; a frozen member never answers. */
+    /** Longer than an election, but finite, because a paused member never responds. */
     private static final int PATIENCE_MILLIS = 2000;
 
     private final Socket socket;
@@ -27,7 +27,7 @@ final class HttpConnection implements AutoCloseable {
         this.in = new BufferedInputStream(socket.getInputStream(), 4096);
     }
 
-    /** Returns when this member takes a write. */
+    /** Waits until the member accepts a write. */
     static void awaitWrite(Endpoint member) throws Exception {
         ClusterFixture.await(member + " takes a write", ClusterFixture.PATIENCE, () -> {
             try (HttpConnection connection = new HttpConnection(member)) {
@@ -38,7 +38,7 @@ final class HttpConnection implements AutoCloseable {
         });
     }
 
-    /** Sends a form and reads the whole answer, which must have a length. */
+    /** Sends a form and reads the whole response, which must have a Content-Length. */
     int exchange(String method, String path, String form) throws IOException {
         String request = method
                 + " "

@@ -19,7 +19,7 @@ final class PerformanceTable {
 
     private PerformanceTable() {}
 
-    /** Writes how quickly questions were answered, by ours and by etcd. */
+    /** Writes a row with the benchmark results of e3fx and etcd. */
     static void write(String row, BenchResult ours, BenchResult etcd) throws IOException {
         write(
                 row,
@@ -30,7 +30,7 @@ final class PerformanceTable {
                 number("%.1f", etcd.p99Micros() / 1000));
     }
 
-    /** Writes two numbers of another kind, in this format. */
+    /** Writes a row with one number each for e3fx and etcd, in the given format. */
     static void write(String row, String format, double ours, double etcd) throws IOException {
         write(row, number(format, ours), number(format, etcd), number("%.2f", ours / etcd), "", "");
     }

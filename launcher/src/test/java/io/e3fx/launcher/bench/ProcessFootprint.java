@@ -9,18 +9,18 @@ import java.util.List;
 import java.util.OptionalLong;
 
 /**
- * What a process holds.
+ * The memory usage of a process.
  *
- * @param residentBytes in memory, in all, as Linux tells it
- * @param liveBytes the objects that are left of a Java process' heap when its garbage was collected; empty for others
+ * @param residentBytes the resident set size that Linux reports
+ * @param liveBytes the live heap after a garbage collection; empty unless the process is a JVM
  */
 record ProcessFootprint(long residentBytes, OptionalLong liveBytes) {
-    /** A process that is no Java process; asking such a one for its objects would end it. */
+    /** Measures a native process without jcmd, whose attach signal would terminate it. */
     static ProcessFootprint ofNative(long pid) throws IOException {
         return new ProcessFootprint(residentBytes(pid), OptionalLong.empty());
     }
 
-    /** A Java process, which is made to collect its garbage first. */
+    /** Measures a JVM after forcing a garbage collection. */
     static ProcessFootprint ofJava(long pid) throws IOException, InterruptedException {
         OptionalLong live = liveBytes(pid);
         return new ProcessFootprint(residentBytes(pid), live);
@@ -36,7 +36,7 @@ record ProcessFootprint(long residentBytes, OptionalLong liveBytes) {
     }
 
     private static OptionalLong liveBytes(long pid) throws IOException, InterruptedException {
-        // Its last line is the sum: "Total  INSTANCES  BYTES".
+        // The histogram's last line is "Total INSTANCES BYTES".
         return jcmd(pid, "GC.class_histogram")
                 .lines()
                 .filter(line -> line.startsWith("Total"))
@@ -44,7 +44,7 @@ record ProcessFootprint(long residentBytes, OptionalLong liveBytes) {
                 .findFirst();
     }
 
-    /** What a Java process answers to a command of the JDK's {@code jcmd}. */
+    /** Runs {@code jcmd} on the process and returns the output. */
     static String jcmd(long pid, String... command) throws IOException, InterruptedException {
         List<String> line = new ArrayList<>();
         line.add(Path.of(System.getProperty("java.home"), "bin", "jcmd").toString());

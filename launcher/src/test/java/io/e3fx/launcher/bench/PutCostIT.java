@@ -22,7 +22,7 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What one PUT costs three members, counted and not timed: so it holds on a slow and busy machine, too. */
+/** Measures the cost of one PUT on three members. Uses counts instead of timings, to be reliable on a busy machine. */
 @Tag("long")
 @EnabledOnOs(value = OS.LINUX, disabledReason = "the threads are counted in /proc")
 class PutCostIT {
@@ -61,11 +61,11 @@ class PutCostIT {
     }
 
     /**
-     * What all members did so far.
+     * Cumulative counters of all members.
      *
-     * @param switches how often a thread went to sleep
-     * @param forces how often a log was forced to the disk
-     * @param kibibytes of objects that were made
+     * @param switches the number of voluntary context switches
+     * @param forces the number of log fsyncs
+     * @param kibibytes the amount of heap allocated
      */
     private record Cost(double switches, double forces, double kibibytes) {
         static Cost of(StartedMembers members) throws IOException, InterruptedException {
@@ -101,7 +101,7 @@ class PutCostIT {
                             .mapToLong(line -> Long.parseLong(line.replaceAll("\\D", "")))
                             .sum();
                 } catch (NoSuchFileException _) {
-                    // A thread that has ended meanwhile.
+                    // The thread has exited in the meantime.
                 }
             }
         }

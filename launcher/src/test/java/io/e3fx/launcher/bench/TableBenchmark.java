@@ -21,14 +21,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Three members of ours and three of the real etcd, with the settings of {@code e3fx up}, in turn on this machine. Each test
+ * Benchmarks three e3fx members and three etcd members alternately, with the settings of {@code e3fx up}. Each test
  * writes its rows of the table in docs/performance.md.
  */
 class TableBenchmark {
     private static final int ROUNDS = 3;
     private static final Rounds LOAD = new Rounds(ROUNDS, Duration.ofSeconds(2));
 
-    /** For each load. Only the JVM needs it. */
+    /** The warm-up per workload, which only the JVM needs. */
     private static final Duration WARM_UP = Duration.ofSeconds(30);
 
     private static final Duration IDLE = Duration.ofMinutes(2);
@@ -47,7 +47,7 @@ class TableBenchmark {
                 "the etcd in the PATH is 3.5");
     }
 
-    /** Both programs at the same time, each in a folder of its own. */
+    /** An e3fx cluster and an etcd cluster that run side by side in separate directories. */
     private record Pair(StartedMembers ours, StartedMembers etcd) implements AutoCloseable {
 
         static Pair start(String name) throws Exception {
@@ -66,7 +66,7 @@ class TableBenchmark {
         }
     }
 
-    /** A figure of each program for each round. */
+    /** One measurement per round for each of e3fx and etcd. */
     private record Both(List<Double> ours, List<Double> etcd) {
         Both() {
             this(new ArrayList<>(), new ArrayList<>());
@@ -198,7 +198,7 @@ class TableBenchmark {
         try (Pair pair = Pair.start("idle")) {
             List<Long> pids = new ArrayList<>(pair.ours.pids());
             pids.addAll(pair.etcd.pids());
-            // The first minute has the compilation that the start causes.
+            // Skip the first minute, which includes the JIT compilation after startup.
             Thread.sleep(Duration.ofMinutes(1));
             List<Duration> before =
                     pids.stream().map(TableBenchmark::processorTime).toList();

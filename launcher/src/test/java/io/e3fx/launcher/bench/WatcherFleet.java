@@ -23,7 +23,7 @@ final class WatcherFleet implements AutoCloseable {
     private final ByteBuffer buffer = ByteBuffer.allocate(64 * 1024);
     private final byte[] request;
 
-    /** Connects all; none watches yet. */
+    /** Opens all connections without starting the watches. */
     WatcherFleet(Endpoint member, int count, String directory) throws IOException {
         this.request = ("GET /v2/keys"
                         + directory
@@ -46,7 +46,7 @@ final class WatcherFleet implements AutoCloseable {
         }
     }
 
-    /** Sends each one's poll, and returns when all have their headers: from then on none misses an event. */
+    /** Sends all long polls and waits for their response headers, after which no watcher can miss an event. */
     void watch(Duration deadline) throws IOException {
         for (Watcher watcher : watchers) {
             watcher.received.setLength(0);
@@ -55,7 +55,7 @@ final class WatcherFleet implements AutoCloseable {
         awaitAll(Stage.WAITING, deadline);
     }
 
-    /** Returns when all have been told an event. */
+    /** Waits until every watcher has received an event. */
     void awaitEvent(Duration deadline) throws IOException {
         awaitAll(Stage.TOLD, deadline);
     }
@@ -114,7 +114,7 @@ final class WatcherFleet implements AutoCloseable {
             int end = received.indexOf(END_OF_HEADERS);
             return switch (stage) {
                 case WAITING -> end >= 0;
-                // The last chunk too, else the next poll would read it.
+                // Include the terminating chunk, which the next poll would otherwise read.
                 case TOLD -> end >= 0 && received.indexOf("\r\n0\r\n\r\n", end) >= 0;
             };
         }

@@ -16,8 +16,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * 10,000 watchers on one member of three: what each costs, how long it takes to tell all of one event, and how many PUTs
- * there are meanwhile. Ours and, where it is installed, etcd, in turn.
+ * Measures 10,000 watchers on one of three members: the memory per watcher, the time to notify all of them, and the PUT
+ * throughput meanwhile. Runs on e3fx and then on etcd, if it is installed.
  */
 class WatchersBenchmark {
     private static final int WATCHERS = 10_000;
@@ -30,7 +30,7 @@ class WatchersBenchmark {
     @TempDir
     private Path folder;
 
-    /** One subject's figures, all rounds. */
+    /** The results of all rounds for one program. */
     private record Rates(List<Double> without, List<Double> with, List<Double> millisToTellAll) {
         Rates() {
             this(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
@@ -91,7 +91,7 @@ class WatchersBenchmark {
         return told(fleet, member);
     }
 
-    /** From before the PUT to the last watcher's last byte, in milliseconds. */
+    /** Returns the milliseconds from sending a PUT until the last watcher has received the whole event. */
     private static double told(WatcherFleet fleet, Endpoint member) throws IOException {
         long start = System.nanoTime();
         try (HttpConnection connection = new HttpConnection(member)) {

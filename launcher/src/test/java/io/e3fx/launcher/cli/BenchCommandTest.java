@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What {@code bench} refuses before it asks any member; {@link BenchIT} has what it measures. */
+/** Tests the checks that {@code bench} makes before contacting a member. {@link BenchIT} covers the measurements. */
 class BenchCommandTest {
 
     @TempDir
@@ -38,7 +38,7 @@ class BenchCommandTest {
         assertThat(ran.status()).isEqualTo(2);
     }
 
-    /** It may be one that others need. */
+    /** A remote cluster may be in production use. */
     @Test
     void aClusterThatIsNotOnLoopbackIsNotAskedWithoutAWord() throws Exception {
         Optional<InetAddress> own = NetworkInterface.networkInterfaces()

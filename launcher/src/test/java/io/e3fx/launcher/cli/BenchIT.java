@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code bench} with a member of ours: it measures, prints what docs/commands.md says, and leaves no key. */
+/** Runs {@code bench} against an e3fx member. The output must match docs/commands.md, and no keys may remain. */
 @Tag("long")
 @Timeout(120)
 class BenchIT {

@@ -11,7 +11,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 
-/** What docs/commands.md says about one command. */
+/** Reads a command's documentation from docs/commands.md. */
 final class CommandDocument {
 
     private static final Path DOCUMENT = Path.of("..", "docs", "commands.md");
@@ -19,7 +19,6 @@ final class CommandDocument {
 
     private CommandDocument() {}
 
-    /** Its section. */
     static String section(String command) throws IOException {
         return Arrays.stream(Files.readString(DOCUMENT).split("(?m)^## ", -1))
                 .filter(text -> Arrays.asList(
@@ -29,7 +28,7 @@ final class CommandDocument {
                 .orElseThrow(() -> new AssertionError("no section about " + command));
     }
 
-    /** The fields of its JSON, each with the types that it may have. */
+    /** Returns the command's documented JSON fields and their possible types. */
     static JsonShape json(String command) throws IOException {
         Map<String, Set<String>> fields = new TreeMap<>();
         boolean isInTable = false;

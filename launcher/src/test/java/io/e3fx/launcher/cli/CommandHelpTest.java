@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.OptionSpec;
 
-/** Every command has help with examples, and docs/commands.md says what it takes and ends with. */
+/** Every command has help with examples, and docs/commands.md lists its options and exit statuses. */
 class CommandHelpTest {
 
     static List<String> commands() {

@@ -6,15 +6,15 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** A command in a process of its own, as a user starts it. */
+/** Runs a command in a separate process, as a user would. */
 final class CommandProcess {
 
-    /** Cold processes on a slow and busy machine. */
+    /** Allows for cold JVMs on a slow, busy machine. */
     private static final int PATIENCE_SECONDS = 120;
 
     private CommandProcess() {}
 
-    /** The command with the JVM options of {@code packaging/start.sh} and its clusters in this folder. */
+    /** Returns a builder with the JVM options of {@code packaging/start.sh} and the given cluster home. */
     static ProcessBuilder builder(Path home, String... arguments) {
         ProcessBuilder builder = new ProcessBuilder(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
@@ -29,12 +29,12 @@ final class CommandProcess {
         return builder;
     }
 
-    /** Runs it with its clusters in this folder; its standard error is empty, for it comes with its output. */
+    /** Runs the command with the given cluster home. Standard error is merged into standard output. */
     static CommandRun run(Path home, String... arguments) throws IOException, InterruptedException {
         return runWithin(List.of(), home, arguments);
     }
 
-    /** The same by a program that sets something up before. */
+    /** Runs the command through a wrapper program that prepares its environment. */
     static CommandRun runWithin(List<String> setup, Path home, String... arguments)
             throws IOException, InterruptedException {
         ProcessBuilder builder = builder(home, arguments).redirectErrorStream(true);

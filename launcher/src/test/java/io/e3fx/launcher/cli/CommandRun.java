@@ -9,16 +9,10 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 
-/**
- * What a command printed and ended with.
- *
- * @param status its exit status
- * @param out on standard output
- * @param err on standard error
- */
+/** The exit status, standard output and standard error of a command. */
 record CommandRun(int status, String out, String err) {
 
-    /** Runs a command with its clusters in this folder. */
+    /** Runs a command with the given cluster home. */
     static CommandRun of(Path home, String... arguments) {
         return of(Map.of("E3FX_HOME", home.toString()), arguments);
     }
@@ -27,7 +21,7 @@ record CommandRun(int status, String out, String err) {
         return run(false, "", environment, arguments);
     }
 
-    /** The same with a person before it, who types this. */
+    /** Runs a command on a simulated terminal, with {@code typed} as the user's input. */
     static CommandRun onTerminal(Path home, String typed, String... arguments) {
         return onTerminal(Map.of("E3FX_HOME", home.toString()), typed, arguments);
     }

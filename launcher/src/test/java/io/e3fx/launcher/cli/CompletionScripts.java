@@ -5,13 +5,12 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** What the command prints, for tests in other packages. */
+/** Provides the output of {@code e3fx completion} to tests in other packages. */
 public final class CompletionScripts {
     private static final Map<Completion.Shell, String> SCRIPTS = new ConcurrentHashMap<>();
 
     private CompletionScripts() {}
 
-    /** The script for this shell. */
     public static String of(Completion.Shell shell) {
         return SCRIPTS.computeIfAbsent(shell, CompletionScripts::print);
     }

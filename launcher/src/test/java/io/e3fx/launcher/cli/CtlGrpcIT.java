@@ -76,7 +76,7 @@ class CtlGrpcIT {
         assertThat(ctl("put other b")).isEqualTo(new CommandRun(1, "", "Error: etcdserver: permission denied\n"));
     }
 
-    /** In a process of its own, which resolves names from a file and shows any warning of the JVM. */
+    /** Uses a separate process, so that names resolve from a hosts file and JVM warnings are visible. */
     @Test
     void aWriteSkipsAnEndpointWhoseHostIsUnknown() throws Exception {
         startEtcd("http");

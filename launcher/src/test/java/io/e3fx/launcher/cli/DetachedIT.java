@@ -28,7 +28,7 @@ import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A cluster that nobody owns, under the commands, with three real members. */
+/** Tests the commands on a detached cluster of three real members. */
 @Timeout(300)
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "what is ejected is run by a POSIX shell")
 @Tag("long")
@@ -36,7 +36,7 @@ class DetachedIT {
 
     private static final Pattern ENDPOINTS = Pattern.compile("ETCDCTL_ENDPOINTS=(\\S+)");
 
-    /** Foreman's own. */
+    /** The pattern with which Foreman parses a Procfile. */
     private static final Pattern PROCESS = Pattern.compile("^([A-Za-z0-9_-]+):\\s*(.+)$");
 
     @TempDir(factory = AwkwardFolder.class)
@@ -129,7 +129,7 @@ class DetachedIT {
         }
     }
 
-    /** As foreman reads a Procfile and starts what is in it. */
+    /** Parses a Procfile and starts its processes, as Foreman does. */
     private List<Process> processes(String procfile) throws IOException {
         List<Process> processes = new ArrayList<>();
         for (String line : procfile.lines().toList()) {
@@ -151,7 +151,9 @@ class DetachedIT {
                 .start();
     }
 
-    /** And that nothing is left when those that run the members are asked to end. */
+    /**
+     * Asserts that the members serve the existing key, and that they exit when their parent processes are terminated.
+     */
     private static void assertKept(V2Client client, List<Process> started, int children) throws Exception {
         List<ProcessHandle> members = List.of();
         try {

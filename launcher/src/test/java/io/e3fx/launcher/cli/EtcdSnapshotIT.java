@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Data goes from real etcd to our members and back, by snapshots of the real etcdctl. */
+/** Moves data from etcd to e3fx members and back, using snapshots taken by the real etcdctl. */
 @Timeout(300)
 @Tag("long")
 class EtcdSnapshotIT {

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What the commands make of members that cannot start. */
+/** Tests how the commands report members that fail to start. */
 @Timeout(300)
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "a member that ends has another status there")
 @Tag("long")

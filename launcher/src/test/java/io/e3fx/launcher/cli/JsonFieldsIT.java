@@ -27,10 +27,7 @@ import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Over all that can become of a cluster, {@code --json} prints the fields of docs/commands.md, no others, with all the types
- * that it tells and no others.
- */
+/** Across all cluster states, {@code --json} prints exactly the fields and types listed in docs/commands.md. */
 @Timeout(300)
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "it cannot pause a process")
 class JsonFieldsIT {
@@ -71,7 +68,7 @@ class JsonFieldsIT {
         }
     }
 
-    /** So that it has last words. */
+    /** Makes the member fail, so that the field {@code lastWords} is set. */
     private static void failToStart(LocalCluster cluster, String member) throws Exception {
         int port = cluster.layout().member(member).ports().peerPort();
         try (ServerSocket _ = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
@@ -86,7 +83,7 @@ class JsonFieldsIT {
         }
     }
 
-    /** So that the doctor has something to say. */
+    /** Occupies a port, so that {@code doctor} reports a problem. */
     private void lookWithAPortTaken() throws Exception {
         int port = Integer.parseInt(
                 CommandRun.of(home, "ls", "--json").out().replaceFirst("(?s).*?http://127.0.0.1:(\\d+).*", "$1"));
@@ -95,7 +92,7 @@ class JsonFieldsIT {
         }
     }
 
-    /** With all others, and with one of them, which no command can. */
+    /** Injects one fault for all peers and one for a single peer. Only the admin API can do the latter. */
     private static void slowOne(List<MemberLayout> members) throws Exception {
         MemberLayout first = members.getFirst();
         String token = Files.readString(first.dataDirectory().resolve("member").resolve("admin-token"));

@@ -15,7 +15,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What {@code --json} prints of clusters that do not run is what docs/commands.md says; {@link JsonFieldsIT} has the rest. */
+/**
+ * Checks the {@code --json} output for stopped clusters against docs/commands.md. {@link JsonFieldsIT} covers running
+ * clusters.
+ */
 class JsonFieldsTest {
 
     @TempDir(factory = AwkwardFolder.class)
@@ -28,7 +31,10 @@ class JsonFieldsTest {
         folder = ClusterFixture.prepare(home.resolve("clusters").resolve("default"));
     }
 
-    /** All that have the option, except those that need a running cluster: {@link BenchIT}, {@link DuIT}, {@link ExperimentIT}. */
+    /**
+     * Returns the commands with {@code --json}, except those that need a running cluster; see {@link BenchIT}, {@link
+     * DuIT} and {@link ExperimentIT}.
+     */
     static List<String> listings() {
         return CommandHelpTest.commands().stream()
                 .filter(command -> !Set.of("bench", "du", "experiment").contains(command))
@@ -59,7 +65,7 @@ class JsonFieldsTest {
                 .allSatisfy((field, types) -> assertThat(documented.getOrDefault(field, Set.of()))
                         .as(field)
                         .containsAll(types));
-        // Nobody tells faults of a member that does not run, so there are none with fields.
+        // A stopped member reports no faults, so the fields of a fault do not appear.
         assertThat(documented.keySet())
                 .allSatisfy(field -> assertThat(field.contains("faults[]") || told.containsKey(field))
                         .as(field)

@@ -13,15 +13,15 @@ import tools.jackson.core.ObjectReadContext;
 import tools.jackson.core.json.JsonFactory;
 
 /**
- * The fields of one or more JSON documents, by path such as {@code faults[].peer}, each with the types that it has: text,
- * number, boolean, list, list of text, object, null. A list around everything is left out of the paths. Immutable.
+ * The field paths of one or more JSON documents, such as {@code faults[].peer}, each with its types: text, number,
+ * boolean, list, list of text, object or null. A top-level list is omitted from the paths. Immutable.
  */
 record JsonShape(Map<String, Set<String>> types) {
 
     /**
-     * That of one document.
+     * Returns the shape of one document.
      *
-     * @throws AssertionError when two objects at the same path have not the same fields, or it is not one line
+     * @throws AssertionError if two objects at the same path have different fields, or the document is not one line
      */
     static JsonShape of(String line) {
         Reader reader = new Reader();
@@ -41,7 +41,7 @@ record JsonShape(Map<String, Set<String>> types) {
         return new JsonShape(reader.types);
     }
 
-    /** Both. */
+    /** Returns the union of the two shapes. */
     JsonShape and(JsonShape other) {
         Map<String, Set<String>> all = new TreeMap<>();
         types.forEach((path, some) -> all.put(path, new TreeSet<>(some)));
@@ -50,7 +50,7 @@ record JsonShape(Map<String, Set<String>> types) {
         return new JsonShape(all);
     }
 
-    /** Collects while it reads. */
+    /** Collects the paths and types while parsing. */
     private static final class Reader {
         private final Map<String, Set<String>> types = new TreeMap<>();
         private final Map<String, List<String>> objects = new HashMap<>();

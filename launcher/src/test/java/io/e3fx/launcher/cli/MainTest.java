@@ -58,7 +58,7 @@ class MainTest {
 
     @Test
     void aFolderThatThisLocaleCannotNameIsOneLine() {
-        // Java refuses it as it does letters that the locale has not.
+        // Java rejects NUL in a path in the same way as characters that the locale cannot encode.
         CommandRun ran = CommandRun.of(Map.of("E3FX_HOME", "/data\0"), "ps");
 
         assertThat(ran.status()).isEqualTo(1);

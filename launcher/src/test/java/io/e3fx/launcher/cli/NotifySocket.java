@@ -14,7 +14,7 @@ import java.lang.foreign.MemorySegment;
 import java.lang.invoke.MethodHandle;
 import java.nio.charset.StandardCharsets;
 
-/** A datagram socket of Linux, on which systemd would listen for the word of a service. */
+/** A Unix datagram socket like the one on which systemd receives readiness notifications. Linux only. */
 final class NotifySocket implements AutoCloseable {
     private static final int AF_UNIX = 1;
     private static final int SOCK_DGRAM = 2;
@@ -23,7 +23,7 @@ final class NotifySocket implements AutoCloseable {
 
     private final int descriptor;
 
-    /** Listens at a path, or at a name without a file behind an at sign. */
+    /** Binds to a path, or to an abstract address if the address starts with an at sign. */
     NotifySocket(String address) throws Throwable {
         try (Arena arena = Arena.ofConfined()) {
             MemorySegment structure = arena.allocate(2 + address.length(), 2);
@@ -40,7 +40,7 @@ final class NotifySocket implements AutoCloseable {
         }
     }
 
-    /** What came next; empty when nothing is there. */
+    /** Returns the next datagram, or an empty string if none is waiting. */
     String next() throws Throwable {
         try (Arena arena = Arena.ofConfined()) {
             MemorySegment message = arena.allocate(LONGEST);

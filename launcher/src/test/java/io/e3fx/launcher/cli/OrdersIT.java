@@ -34,13 +34,13 @@ import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What can be done to the members of a running cluster, by command. All tests share one cluster, and leave it whole. */
+/** Tests the member commands on a running cluster. All tests share one cluster and leave it healthy. */
 @Tag("long")
 @Timeout(300)
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "it cannot pause a process")
 class OrdersIT {
 
-    /** The request's time and two election timeouts, which makes 6 s, on a slow and busy machine. */
+    /** The request timeout plus two election timeouts is 6 s; the rest allows for a slow, busy machine. */
     private static final Duration GIVEN_UP = Duration.ofMillis(7500);
 
     @TempDir(factory = AwkwardFolder.class)
@@ -236,7 +236,7 @@ class OrdersIT {
         }
     }
 
-    /** The one of these that says it leads and has its word taken. */
+    /** Waits until one of the given members is the established leader, and returns its name. */
     private static String awaitLeader(List<String> members) throws Exception {
         List<String> found = new CopyOnWriteArrayList<>();
         await("a leader among " + members, PATIENCE, () -> {

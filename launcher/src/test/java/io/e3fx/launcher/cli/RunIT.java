@@ -142,7 +142,7 @@ class RunIT {
         return process;
     }
 
-    /** What {@link #SCRIPT} prints, and timeouts for a busy machine. */
+    /** Returns the variables that {@link #SCRIPT} prints, plus longer timeouts for a busy machine. */
     private static Map<String, String> variables(Process run) throws IOException {
         Map<String, String> variables =
                 new HashMap<>(Map.of("ETCDCTL_COMMAND_TIMEOUT", "30s", "ETCDCTL_DIAL_TIMEOUT", "30s"));

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What is in a cluster is saved in a file, and is there in another one that is founded from it. */
+/** Saves a cluster to a file and bootstraps another cluster from it. */
 @Timeout(300)
 @Tag("long")
 class SaveIT {

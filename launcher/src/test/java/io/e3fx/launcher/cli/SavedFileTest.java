@@ -14,7 +14,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Files of 'save' that no cluster is founded from, and places where none is written; nothing has changed then. */
+/** Tests that {@code save} and {@code up --from} reject invalid files and targets without changing anything. */
 class SavedFileTest {
 
     @TempDir(factory = AwkwardFolder.class)
@@ -100,7 +100,7 @@ class SavedFileTest {
         }
     }
 
-    /** A stopped cluster with something in it. */
+    /** Creates a stopped cluster that has data. */
     private Path found() throws Exception {
         Path folder = ClusterFixture.prepare(home.resolve("clusters").resolve("demo"));
         return Files.createDirectories(folder.resolve("etcd1.etcd"));

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Units of systemd with {@code Type=notify} wait for the word of their own process. */
+/** Tests the readiness notification that a systemd unit with {@code Type=notify} expects from its main process. */
 @Timeout(300)
 @EnabledOnOs(OS.LINUX)
 @Tag("long")

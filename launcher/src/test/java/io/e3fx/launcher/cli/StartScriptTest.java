@@ -22,7 +22,7 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The command {@code ./e3fx} in front of a build that stands, with a Java that tells what it was started with. */
+/** Tests the {@code ./e3fx} script on an existing build, with a fake {@code java} that prints its arguments. */
 @DisabledOnOs(OS.WINDOWS)
 @Timeout(60)
 class StartScriptTest {
@@ -114,7 +114,7 @@ class StartScriptTest {
                 .contains("\n--name\na\n");
     }
 
-    /** The JVM takes the cache only with the class path that it was made with. */
+    /** The JVM accepts the AOT cache only with the class path that it was created with. */
     @Test
     @EnabledOnOs(OS.LINUX)
     void theWindowIsStartedWithItsCacheAndItsJarsInOrder() throws Exception {
@@ -134,7 +134,7 @@ class StartScriptTest {
                 .endsWith("\n-XX:AOTCache=" + cache + "\nio.e3fx.app.Main\n");
     }
 
-    /** Java names files by the locale, and that of C has no letters but those of ASCII. */
+    /** Java encodes file names according to the locale, and the C locale supports only ASCII. */
     @Test
     void javaGetsALocaleThatKnowsAllLetters() throws Exception {
         environment.put("LC_ALL", "C");
@@ -188,7 +188,7 @@ class StartScriptTest {
         assertThat(ejected).exists();
     }
 
-    /** As {@code /usr/bin/java} on macOS. */
+    /** macOS has such a stub at {@code /usr/bin/java}. */
     @Test
     void javaStubIsNotTakenForJdk() throws Exception {
         Path stubs = Files.createDirectories(folder.resolve("usr/bin"));

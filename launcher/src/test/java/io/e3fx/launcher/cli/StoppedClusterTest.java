@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The commands about clusters that do not run, or are not there. */
+/** Tests the commands on clusters that are stopped or do not exist. */
 class StoppedClusterTest {
 
     @TempDir(factory = AwkwardFolder.class)
@@ -271,7 +271,7 @@ class StoppedClusterTest {
         assertThat(run("up", "demo", "--fresh").err()).contains("pass --yes");
         assertThat(folder.resolve("etcd1.etcd")).exists();
 
-        // The line of the founding holds also where 'add' or 'remove' has left an even number.
+        // The original 'up' arguments still apply after 'add' or 'remove' has left an even number of members.
         Path even = Files.createDirectories(home.resolve("clusters").resolve("even"));
         Files.createDirectories(even.resolve("etcd1.etcd"));
         Files.writeString(

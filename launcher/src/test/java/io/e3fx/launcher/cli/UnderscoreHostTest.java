@@ -11,7 +11,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Members are reached by names that docker-compose gives: with an underscore, which no host on the internet has. */
+/** Tests host names with an underscore, which docker-compose generates although they are not valid on the internet. */
 class UnderscoreHostTest {
     private static final String HOST = "project_etcd_1";
 

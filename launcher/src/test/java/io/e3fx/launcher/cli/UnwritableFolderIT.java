@@ -16,7 +16,7 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Folders that cannot be written, for root neither: a file system of the test's own, where the system lets users have one. */
+/** Tests directories that even root cannot write to, by mounting a private file system. Needs user namespaces. */
 @Timeout(120)
 @EnabledOnOs(value = OS.LINUX, disabledReason = "made by namespaces of Linux")
 class UnwritableFolderIT {

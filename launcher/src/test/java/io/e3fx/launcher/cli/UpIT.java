@@ -53,7 +53,7 @@ class UpIT {
     void prepare() throws Exception {
         output = home.resolve("output");
         Path folder = ClusterFixture.prepare(home.resolve("clusters").resolve("default"));
-        // The members of an earlier 'up --detach' have ended with the system, and left their mark.
+        // Simulate the stale marker that an 'up --detach' leaves behind after a reboot.
         Files.writeString(folder.resolve("stay"), "stale\n");
         up = up();
     }
@@ -216,7 +216,7 @@ class UpIT {
 
     private ProcessBuilder builder() {
         ProcessBuilder builder = CommandProcess.builder(home, "up");
-        // Must not reach the members.
+        // The members must not inherit this variable.
         builder.environment().put("ETCD_NAME", "other");
         return builder;
     }
@@ -240,7 +240,7 @@ class UpIT {
         return ProcessHandle.of(Long.parseLong(started.group(1))).orElseThrow();
     }
 
-    /** Such as by a shell that runs the tests in the background; what they start inherits it. */
+    /** Returns whether this process and its children ignore the signal, as they do in a shell's background job. */
     private static boolean isIgnored(String signal) throws IOException {
         Path status = Path.of("/proc/self/status");
         int number = signal.equals("INT") ? 2 : 15;

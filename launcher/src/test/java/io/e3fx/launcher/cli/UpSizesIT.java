@@ -26,7 +26,9 @@ import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code up} with sizes and ports, with real members; each line twice, as from a script. */
+/**
+ * Tests the size and port options of {@code up} with real members. Each command runs twice, as it might in a script.
+ */
 @Tag("long")
 @Timeout(300)
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "a signal ends what a failed test leaves behind")

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** A connection keeps to the cluster that answered first. */
+/** A connection is pinned to the first cluster that responded. */
 @Timeout(30)
 class ClusterIdentityTest {
 

@@ -18,14 +18,12 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
- * A member on the wire and nothing behind it: notes each request and writes the bytes that a test gives it. The
- * connection is kept after a whole answer and cut after {@link Script#cut}.
+ * A scripted HTTP server that records each request and writes the bytes that the test supplies. A connection stays open
+ * after a complete response, and is closed by {@link Script#cut}.
  */
 public final class FakeMember implements AutoCloseable {
 
-    /** What was asked. */
     public record Asked(String line, List<String> headers, String body) {
-        /** The value of a header. */
         public Optional<String> header(String name) {
             String prefix = name.toLowerCase(java.util.Locale.ROOT) + ": ";
             return headers.stream()
@@ -35,18 +33,18 @@ public final class FakeMember implements AutoCloseable {
         }
     }
 
-    /** Writes the answer to a request. */
+    /** Writes the response to a request. */
     @FunctionalInterface
     public interface Script {
         void answer(Asked asked, OutputStream out) throws IOException;
 
-        /** Ends the connection instead of going on. */
+        /** Closes the connection immediately. */
         static void cut() throws IOException {
             throw new IOException("cut by the script");
         }
     }
 
-    /** The headers of a keys answer. */
+    /** The headers of a response from the keys API. */
     public static final String INDEXES =
             "X-Etcd-Cluster-Id: 8f2a2ec5c0087dcb\r\nX-Etcd-Index: 27\r\nX-Raft-Index: 31\r\n" + "X-Raft-Term: 4\r\n";
 
@@ -61,12 +59,12 @@ public final class FakeMember implements AutoCloseable {
         Thread.ofVirtual().start(this::accept);
     }
 
-    /** A member that answers everything with this JSON. */
+    /** Returns a member that responds to every request with the given JSON. */
     public static FakeMember json(int status, String body) throws IOException {
         return new FakeMember((_, out) -> write(out, status, "application/json", INDEXES, body));
     }
 
-    /** Writes one whole answer. */
+    /** Writes a complete response. */
     public static void write(OutputStream out, int status, String type, String headers, String body)
             throws IOException {
         byte[] bytes = body.getBytes(StandardCharsets.UTF_8);
@@ -84,7 +82,7 @@ public final class FakeMember implements AutoCloseable {
         out.flush();
     }
 
-    /** Writes the head of an answer in chunks. */
+    /** Writes the status line and headers of a chunked response. */
     public static void begin(OutputStream out, String headers) throws IOException {
         String head = "HTTP/1.1 200 OK\r\nContent-Type: application/json\r\n"
                 + headers
@@ -93,7 +91,7 @@ public final class FakeMember implements AutoCloseable {
         out.flush();
     }
 
-    /** Writes one chunk; the empty one ends the answer. */
+    /** Writes one chunk. An empty chunk ends the response. */
     public static void chunk(OutputStream out, String text) throws IOException {
         byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
         out.write((Integer.toHexString(bytes.length) + "\r\n").getBytes(StandardCharsets.US_ASCII));
@@ -106,7 +104,7 @@ public final class FakeMember implements AutoCloseable {
         return new Endpoint(URI.create("http://127.0.0.1:" + server.getLocalPort()));
     }
 
-    /** What was asked so far. */
+    /** Returns the requests received so far. */
     public List<Asked> requests() {
         return requests;
     }
@@ -164,7 +162,7 @@ public final class FakeMember implements AutoCloseable {
                 script.answer(asked, socket.getOutputStream());
             }
         } catch (IOException | UncheckedIOException e) {
-            // The client left, or the script cut it off.
+            // The client disconnected, or the script closed the connection.
         }
     }
 

@@ -136,7 +136,7 @@ class JetcdIT {
                 .commit());
     }
 
-    /** One watcher asks each member alone, so also the leader until it is back, and one asks all of them. */
+    /** One watcher is pinned to each member, including the killed leader, and another uses all endpoints. */
     @Test
     void watchesGoOnWhenTheLeaderDies() throws Exception {
         MemberLayout leader = leader();
@@ -180,7 +180,7 @@ class JetcdIT {
         return seen;
     }
 
-    /** Each key once, also where the answer to it is lost. */
+    /** Writes each key exactly once, even if a response is lost. */
     private static void write(Client client, int from, int to) throws Exception {
         for (int i = from; i < to; i++) {
             ByteSequence key = bytes("watched/" + i);
@@ -224,7 +224,7 @@ class JetcdIT {
         try (CloseableClient _ = client.getLeaseClient()
                 .keepAlive(
                         lease, Observers.observer((LeaseKeepAliveResponse answer) -> renewals.add(answer.getTTL())))) {
-            // It renews three times in each time to live.
+            // jetcd renews the lease three times per TTL.
             await("it is renewed", PATIENCE, () -> renewals.size() > 4);
             assertThat(renewals).containsOnly(TTL_SECONDS);
             assertThat(end).isNotDone();

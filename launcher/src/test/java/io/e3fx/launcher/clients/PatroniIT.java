@@ -36,13 +36,13 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Patroni as people run it (Debian: patroni, postgresql): a leader and a replica of PostgreSQL that settle by a key with a
- * time to live on three members of ours who leads.
+ * Runs Patroni (Debian: patroni, postgresql) with a PostgreSQL primary and a replica, which elect their leader through
+ * a key with a TTL on three e3fx members.
  */
 @Tag("clients")
 @Timeout(600)
 class PatroniIT {
-    /** The leader's key is given up to 20 s after its holder has died; the rest is for a slow machine. */
+    /** The leader key expires up to 20 s after its holder dies; the rest allows for a slow machine. */
     private static final Duration FAILOVER_DEADLINE = Duration.ofSeconds(60);
 
     private static final Duration IDLE = Duration.ofSeconds(7);
@@ -57,10 +57,9 @@ class PatroniIT {
 
     private int rows;
 
-    /** Everything that runs. */
     private record Scene(LocalCluster cluster, V2Client client, PatroniNode one, PatroniNode two) {}
 
-    /** What a test does with a pair that is up. */
+    /** The steps of a test on a running Patroni pair. */
     private interface Scenario {
         void play(Scene scene) throws Exception;
     }
@@ -142,7 +141,7 @@ class PatroniIT {
         awaitAllRowsOn(scene.two());
     }
 
-    /** All the time while we elect and until the lease has been renewed again and again, its leader leads and writes. */
+    /** The primary must keep its role and accept writes throughout the e3fx election and several lease renewals. */
     private void keepsItsLeaderWhileOursIsKilled(Scene scene) throws Exception {
         String victim = ourLeader(scene.client()).orElseThrow();
         scene.cluster().orders().carryOut(new Order.Kill(victim));
@@ -215,7 +214,7 @@ class PatroniIT {
                 .isPresent();
     }
 
-    /** The name of the member that leads; absent while none does. */
+    /** Returns the name of the e3fx leader, if there is one. */
     private static Optional<String> ourLeader(V2Client client) throws InterruptedException {
         try {
             return client.leader().value().map(Member::name);
@@ -224,7 +223,7 @@ class PatroniIT {
         }
     }
 
-    /** Its value is the name of who leads the pair, its index grows with each renewal. */
+    /** Reads Patroni's leader key. Its value is the primary's name, and its index grows with each renewal. */
     private static KeyNode lease(V2Client client) throws EtcdException, InterruptedException {
         return client.get("/service/pair/leader", ReadOption.QUORUM).value();
     }
@@ -243,12 +242,12 @@ class PatroniIT {
         try {
             return node.sql("select count(*), max(row) from written").equals(rows + "|" + rows);
         } catch (IOException e) {
-            // It does not serve yet, or has not heard of the table.
+            // The server is not ready, or has not replicated the table yet.
             return false;
         }
     }
 
-    /** Waits until it is true, and prints how long that was. */
+    /** Waits for the condition and prints the elapsed time. */
     private void took(String what, Duration deadline, Callable<Boolean> condition) throws Exception {
         long start = System.nanoTime();
         ClusterFixture.await(what, deadline, condition);

@@ -21,8 +21,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * One half of a pair (Debian: patroni, postgresql): a PostgreSQL server and the Patroni that starts it, promotes it and
- * keeps its lease of the leader's key in a cluster. Confined to the thread of the test.
+ * A PostgreSQL server and the Patroni process that starts it, promotes it and renews its leader key (Debian: patroni,
+ * postgresql). Confined to the test's thread.
  */
 final class PatroniNode implements AutoCloseable {
     private static final String PATRONI = "/usr/bin/patroni";
@@ -43,14 +43,14 @@ final class PatroniNode implements AutoCloseable {
     private final HttpClient http;
     private Optional<Process> patroni = Optional.empty();
 
-    /** Where its Patroni and its PostgreSQL listen on 127.0.0.1. */
+    /** The loopback ports of Patroni's REST API and of PostgreSQL. */
     record Ports(int rest, int postgres) {}
 
     /**
-     * What its Patroni says.
+     * The status that Patroni reports.
      *
-     * @param timeline grows by one with each promotion
-     * @param replicas the nodes that get its changes as they happen
+     * @param timeline incremented by each promotion
+     * @param replicas the nodes that are streaming from this one
      */
     record Status(String role, int timeline, Set<String> replicas) {
 
@@ -64,8 +64,10 @@ final class PatroniNode implements AutoCloseable {
     }
 
     /**
-     * @param name different for each node of a pair
-     * @param folder its own, of this user
+     * Configures a node without starting it.
+     *
+     * @param name unique within the pair
+     * @param folder a directory for this node only, owned by the given user
      * @param section {@code etcd} for the v2 API, {@code etcd3} for the v3 API
      */
     PatroniNode(
@@ -86,7 +88,6 @@ final class PatroniNode implements AutoCloseable {
         Files.writeString(configuration(), configured(section, etcd));
     }
 
-    /** Whether all that is needed is there. */
     static boolean isInstalled() throws IOException {
         return Files.isExecutable(Path.of(PATRONI)) && servers().isPresent();
     }
@@ -105,7 +106,7 @@ final class PatroniNode implements AutoCloseable {
         patroni = Optional.of(builder.start());
     }
 
-    /** Ends Patroni and its PostgreSQL as a crash of their machine would. */
+    /** Kills Patroni and PostgreSQL to simulate a machine crash. */
     void kill() throws Exception {
         Optional<ProcessHandle> postmaster = postmaster();
         for (Process process : patroni.stream().toList()) {
@@ -118,7 +119,7 @@ final class PatroniNode implements AutoCloseable {
         for (ProcessHandle process : postmaster.stream().toList()) {
             List<ProcessHandle> servers =
                     Stream.concat(Stream.of(process), process.descendants()).toList();
-            // Only the first: its servers end by themselves when it is gone.
+            // Kill only the postmaster; its backends exit when it is gone.
             process.destroyForcibly();
             ClusterFixture.await(
                     "the processes of " + name + " are gone",
@@ -127,7 +128,7 @@ final class PatroniNode implements AutoCloseable {
         }
     }
 
-    /** What its Patroni says now; absent when it can't be asked or its server does not run. */
+    /** Returns Patroni's status, or empty if Patroni is unreachable or PostgreSQL is not running. */
     Optional<Status> status() throws InterruptedException {
         HttpRequest request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + ports.rest() + "/patroni"))
                 .timeout(Duration.ofSeconds(5))
@@ -148,9 +149,9 @@ final class PatroniNode implements AutoCloseable {
     }
 
     /**
-     * What the statement answers.
+     * Executes the statement and returns its output.
      *
-     * @throws IOException with the server's words when it fails
+     * @throws IOException with the server's error message if the statement fails
      */
     String sql(String statement) throws IOException, InterruptedException {
         ProcessBuilder builder = new ProcessBuilder(
@@ -175,19 +176,19 @@ final class PatroniNode implements AutoCloseable {
         return output;
     }
 
-    /** What its Patroni and its PostgreSQL wrote, from all of its starts. */
+    /** Returns the output of Patroni and PostgreSQL, across all restarts. */
     List<String> log() throws IOException {
         return Files.exists(log) ? Files.readAllLines(log) : List.of();
     }
 
-    /** For the message of a failure. */
+    /** Returns the end of the log, for assertion messages. */
     String lastLogLines() throws IOException {
         List<String> lines = log();
         return lines.subList(Math.max(0, lines.size() - TOLD_LOG_LINES), lines.size()).stream()
                 .collect(Collectors.joining("\n", "--- last lines of " + name + ":\n", "\n"));
     }
 
-    /** Asks both to end, and kills what does not. */
+    /** Stops Patroni and PostgreSQL, killing any process that does not exit. */
     @Override
     public void close() {
         try {
@@ -204,7 +205,7 @@ final class PatroniNode implements AutoCloseable {
         }
     }
 
-    /** The first process of its PostgreSQL: not a child of Patroni, so that it lives on without. */
+    /** Finds PostgreSQL's main process, which is not a child of Patroni and can outlive it. */
     private Optional<ProcessHandle> postmaster() throws IOException {
         Path pidFile = data().resolve("postmaster.pid");
         if (!Files.exists(pidFile)) {
@@ -216,7 +217,7 @@ final class PatroniNode implements AutoCloseable {
                 .filter(process -> commandLine(process).contains(data().toString()));
     }
 
-    /** Also a process that has ended and waits for its parent to notice is gone. */
+    /** A zombie process counts as gone. */
     private static boolean isGone(ProcessHandle process) {
         return !process.isAlive() || commandLine(process).isEmpty();
     }
@@ -235,7 +236,7 @@ final class PatroniNode implements AutoCloseable {
                 .removeIf(variable -> variable.startsWith("PG") || variable.startsWith("PATRONI"));
     }
 
-    /** The programs of the newest PostgreSQL. */
+    /** Returns the directory with the binaries of the newest installed PostgreSQL. */
     private static Optional<Path> servers() throws IOException {
         if (!Files.isDirectory(SERVERS)) {
             return Optional.empty();
@@ -257,7 +258,7 @@ final class PatroniNode implements AutoCloseable {
         return folder.resolveSibling(name + ".yml");
     }
 
-    /** Patroni's own defaults but for times, which are shorter: a lease of 20 s is the shortest that it takes. */
+    /** Uses Patroni's defaults except for shorter timeouts. 20 s is the minimum TTL that Patroni accepts. */
     private String configured(String section, List<Endpoint> etcd) throws IOException {
         String hosts = etcd.stream()
                 .map(endpoint -> '"' + endpoint.uri().getAuthority() + '"')

@@ -22,9 +22,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * python-etcd for the v2 API and python-etcd3 for v3 (Debian: python3-etcd, python3-etcd3): one script on three members of ours
- * and on three of the real etcd, which must print the same. Debian's own interpreter is used, since another one does not see
- * Debian's libraries.
+ * Tests python-etcd (v2) and python-etcd3 (v3) (Debian: python3-etcd, python3-etcd3). Each script must print the same
+ * on three e3fx members as on three etcd members. Uses Debian's interpreter, because others do not find Debian's
+ * libraries.
  */
 @Tag("long")
 @Timeout(300)
@@ -79,7 +79,7 @@ class PythonEtcdIT {
         return script;
     }
 
-    /** The script under way; what it printed, also as errors, is in the file. */
+    /** A running script, whose standard output and error go to a file. */
     private record Run(Process process, Path output) implements AutoCloseable {
 
         static Run of(Path script, List<Endpoint> endpoints, Path output) throws IOException {
@@ -92,7 +92,7 @@ class PythonEtcdIT {
             return new Run(builder.start(), output);
         }
 
-        /** Waits for its end, or as long as is reasonable: the lines then say how far it came. */
+        /** Waits for the script to exit and returns its output, which is partial after a timeout. */
         List<String> lines() throws IOException, InterruptedException {
             boolean ended = process.waitFor(ClusterFixture.PATIENCE.toSeconds(), TimeUnit.SECONDS);
             List<String> lines = new ArrayList<>(Files.readAllLines(output));

@@ -10,10 +10,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Whom the programs of a test run as that refuse to run as root, as PostgreSQL does: the user that its Debian package
- * makes, where the tests run as root, and whoever runs the tests elsewhere.
+ * The user for programs that will not run as root, such as PostgreSQL: {@code postgres} if the tests run as root, and
+ * otherwise the current user.
  *
- * @param user absent for whoever runs the tests
+ * @param user empty for the current user
  */
 record Unprivileged(Optional<String> user) {
     private static final String POSTGRES = "postgres";
@@ -24,8 +24,8 @@ record Unprivileged(Optional<String> user) {
     }
 
     /**
-     * The command as this user's. The process is still the one that was started, not a child of it, and is told to end
-     * when the thread that started it ends: also a test that is killed leaves nothing behind.
+     * Wraps a command to run as this user under the same PID. The process is signalled when the thread that started it
+     * dies, so even a killed test leaves nothing behind.
      */
     List<String> command(List<String> command) {
         List<String> all = new ArrayList<>(List.of("setpriv", "--pdeathsig=TERM"));
@@ -34,7 +34,7 @@ record Unprivileged(Optional<String> user) {
         return all;
     }
 
-    /** Makes a folder that this user may use; the folders above are opened as far as needed. */
+    /** Creates a directory for this user, and makes its ancestors accessible as far as necessary. */
     Path makeFolder(Path folder) throws IOException {
         Files.createDirectories(folder);
         Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwx------"));

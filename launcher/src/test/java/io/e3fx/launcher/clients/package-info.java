@@ -1,2 +1,2 @@
-/** Programs and libraries that people use with etcd, run on real members as they come: none of them knows us. */
+/** Runs unmodified third-party etcd clients against real e3fx members. */
 package io.e3fx.launcher.clients;

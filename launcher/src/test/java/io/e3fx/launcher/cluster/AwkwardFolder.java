@@ -7,7 +7,7 @@ import org.junit.jupiter.api.extension.AnnotatedElementContext;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.io.TempDirFactory;
 
-/** Temporary folders with a blank, a quote and a letter that is not ASCII in their names. */
+/** Creates temporary directories whose names contain a space, a quote and a non-ASCII letter. */
 public final class AwkwardFolder implements TempDirFactory {
 
     @Override

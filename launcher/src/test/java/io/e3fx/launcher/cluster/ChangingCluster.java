@@ -24,7 +24,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Real members of one cluster that come, move and go, each a process. They end with this object. */
+/** A cluster of member processes that can be added, moved and removed. Closing it stops them. */
 final class ChangingCluster implements AutoCloseable {
     private static final Pattern ID = Pattern.compile("\"id\":\"([0-9a-f]+)\"");
 
@@ -34,7 +34,6 @@ final class ChangingCluster implements AutoCloseable {
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private final ConcurrentHashMap<String, Ship> ships = new ConcurrentHashMap<>();
 
-    /** One member. */
     static final class Ship {
         private final String name;
         private volatile int clientPort;
@@ -60,7 +59,7 @@ final class ChangingCluster implements AutoCloseable {
             return "http://127.0.0.1:" + peerPort;
         }
 
-        /** From its next start on clients find it at another port. */
+        /** Assigns a new client port, which takes effect at the next start. */
         void moveClients() throws IOException {
             clientPort = ClusterFixture.freePorts(1).getFirst();
         }
@@ -82,7 +81,6 @@ final class ChangingCluster implements AutoCloseable {
         }
     }
 
-    /** What a member answered. */
     record Answer(int status, String body) {}
 
     ChangingCluster(Path folder) throws Exception {
@@ -91,7 +89,7 @@ final class ChangingCluster implements AutoCloseable {
         Files.createDirectories(folder);
     }
 
-    /** Names a member and gives it ports. */
+    /** Creates a member with free ports, without starting it. */
     Ship build(String name) throws IOException {
         List<Integer> ports = ClusterFixture.freePorts(2);
         Ship ship = new Ship(name, ports.get(0), ports.get(1));
@@ -99,7 +97,7 @@ final class ChangingCluster implements AutoCloseable {
         return ship;
     }
 
-    /** Founds the cluster and waits until all are healthy. */
+    /** Bootstraps the cluster and waits until all members are healthy. */
     void found(List<Ship> founders, String... moreFlags) throws Exception {
         for (Ship ship : founders) {
             start(ship, "new", founders, moreFlags);
@@ -122,7 +120,7 @@ final class ChangingCluster implements AutoCloseable {
         }
     }
 
-    /** Adds a member, as soon as that is allowed. */
+    /** Adds a member, retrying until the cluster accepts the change. */
     void add(Ship through, Ship added) throws Exception {
         ClusterFixture.await(added.name + " is added", ClusterFixture.PATIENCE, () -> {
             Answer answer = send(through, "POST", "/v2/members", "{\"peerURLs\":[\"" + added.peerUrl() + "\"]}");
@@ -151,7 +149,7 @@ final class ChangingCluster implements AutoCloseable {
         }
     }
 
-    /** Removes a member, as soon as that is allowed, and waits until its process has ended by itself. */
+    /** Removes a member, retrying until the cluster accepts the change, and waits for its process to exit. */
     void remove(Ship through, Ship removed) throws Exception {
         askToRemove(through, removed);
         Process process = removed.process();
@@ -170,7 +168,7 @@ final class ChangingCluster implements AutoCloseable {
         });
     }
 
-    /** Starts a member; with {@code existing} and an empty directory it joins those that are named. */
+    /** Starts a member. With the state {@code existing} and an empty data directory, it joins the given members. */
     void start(Ship ship, String state, List<Ship> members, String... moreFlags) throws IOException {
         String initialCluster = members.stream()
                 .map(member -> member.name + "=" + member.peerUrl())
@@ -214,7 +212,7 @@ final class ChangingCluster implements AutoCloseable {
         assertThat(ship.process().waitFor(60, TimeUnit.SECONDS)).isTrue();
     }
 
-    /** Tells the cluster that a member will be at another port from its next start on. */
+    /** Registers a new peer port for a member, which takes effect at its next start. */
     void move(Ship through, Ship moved) throws Exception {
         int port = ClusterFixture.freePorts(1).getFirst();
         String body = "{\"peerURLs\":[\"http://127.0.0.1:" + port + "\"]}";
@@ -240,7 +238,7 @@ final class ChangingCluster implements AutoCloseable {
         }
     }
 
-    /** Who leads; awaits one. */
+    /** Waits for a leader and returns it. */
     Ship leader(Ship through) throws Exception {
         try (V2Client client = new V2Client(List.of(through.endpoint()))) {
             List<Ship> found = new ArrayList<>();
@@ -264,7 +262,7 @@ final class ChangingCluster implements AutoCloseable {
         }
     }
 
-    /** All members hold and tell the same. */
+    /** Asserts that all members report the same state. */
     void assertSame(List<Ship> members) throws Exception {
         String tree = "/v2/keys/?recursive=true&sorted=true&quorum=true";
         Answer expected = send(members.getFirst(), "GET", tree, "");

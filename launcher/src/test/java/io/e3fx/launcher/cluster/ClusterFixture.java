@@ -15,20 +15,20 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 
-/** What tests with real members share. */
+/** Helpers for tests with real member processes. */
 public final class ClusterFixture {
 
-    /** For whatever needs processes to start, on a slow and busy machine. */
+    /** The timeout for anything that starts processes, allowing for a slow, busy machine. */
     public static final Duration PATIENCE = Duration.ofSeconds(90);
 
     private ClusterFixture() {}
 
-    /** Makes the folder of a cluster that will be founded on free ports instead of the usual ones. */
+    /** Prepares a cluster directory that uses free ports instead of the default ones. */
     public static Path prepare(Path folder) throws IOException {
         return prepare(folder, 3);
     }
 
-    /** The same with this many members. */
+    /** Prepares a cluster directory for the given number of members on free ports. */
     public static Path prepare(Path folder, int members) throws IOException {
         List<Integer> free = freePorts(2 * members);
         SequencedMap<String, MemberPorts> ports = new LinkedHashMap<>();
@@ -40,7 +40,7 @@ public final class ClusterFixture {
         return folder;
     }
 
-    /** Writes enough that every member's log has a middle. */
+    /** Writes enough entries that each member's log can be corrupted in the middle. */
     public static void fillLog(List<Endpoint> endpoints) throws Exception {
         try (V2Client client = new V2Client(endpoints)) {
             for (int i = 0; i < 30; i++) {
@@ -49,7 +49,7 @@ public final class ClusterFixture {
         }
     }
 
-    /** Makes what a member wrote long ago unreadable, which is no torn end; its process must have ended. */
+    /** Corrupts an early log entry, so that it cannot be mistaken for a torn write. The member must be stopped. */
     public static void damageLog(Path dataDirectory) throws IOException {
         final int middle = 200;
         List<Path> logs;
@@ -69,7 +69,6 @@ public final class ClusterFixture {
         }
     }
 
-    /** Waits until it is true. */
     public static void await(String what, Duration deadline, Callable<Boolean> condition) throws Exception {
         long end = System.nanoTime() + deadline.toNanos();
         while (!condition.call()) {
@@ -80,7 +79,6 @@ public final class ClusterFixture {
         }
     }
 
-    /** This many {@link FreePorts}. */
     public static List<Integer> freePorts(int count) {
         return Stream.generate(FreePorts::next).limit(count).toList();
     }

@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What an owner settles before any member is started; none is started here. */
+/** Tests locking and port assignment when a cluster is opened. No member is started. */
 class ClusterOpeningTest {
 
     @TempDir
@@ -67,7 +67,7 @@ class ClusterOpeningTest {
             assertThat(told.cluster()).isEqualTo("a");
         });
 
-        // The same wish once more is what it has.
+        // Reopening with the same spec succeeds.
         withData(clusters.resolve("b"));
         open("b", wish).close();
         assertThat(surprises()).hasSize(1);
@@ -183,14 +183,14 @@ class ClusterOpeningTest {
                     assertThat(new KnownCluster(folder).look().layout()).isEqualTo(cluster.layout());
                     assertThat(folder.resolve("lock")).exists();
                 } catch (ClusterInUseException _) {
-                    // The deletion was first.
+                    // The deletion won the race.
                 }
                 awaitEnd(deleted);
             }
         }
     }
 
-    /** Done, or refused because the cluster has an owner. */
+    /** Waits until the deletion has completed, or was rejected because the cluster has an owner. */
     private static void awaitEnd(Future<?> deleted) throws InterruptedException {
         try {
             deleted.get();
@@ -214,7 +214,7 @@ class ClusterOpeningTest {
                 .ports().stream().flatMap(ports -> Stream.of(ports.clientPort(), ports.peerPort()));
     }
 
-    /** The first of a row that is free now for a small cluster, and for some more beside it. */
+    /** Returns a base port with enough free ports for several small clusters. */
     private static int freeBase() throws IOException {
         PortProbe probe = PortProbe.ofLoopback();
         while (true) {
@@ -227,7 +227,7 @@ class ClusterOpeningTest {
         }
     }
 
-    /** As after a first start. */
+    /** Creates member data, as a first start would. */
     private static Path withData(Path folder) throws IOException {
         Files.createDirectories(folder.resolve("etcd1.etcd"));
         return folder;

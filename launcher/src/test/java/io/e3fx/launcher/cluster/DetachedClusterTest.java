@@ -17,7 +17,7 @@ import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Orders to a cluster that is marked to stay, whose members have died or are played by another program. */
+/** Tests commands to a detached cluster whose members have died or are simulated by another program. */
 class DetachedClusterTest {
 
     private static final Duration LASTING = Duration.ofSeconds(1);
@@ -71,7 +71,7 @@ class DetachedClusterTest {
 
     @Test
     void whereAllHaveDiedAStartGoesOn() {
-        // There is no program to be started here.
+        // This runtime has no executable to start.
         assertThatThrownBy(() -> cluster.give(new Order.Start(List.of("etcd1")), runtime))
                 .isInstanceOf(ClusterException.class)
                 .isNotInstanceOf(NotRunningException.class)

@@ -17,12 +17,12 @@ import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A cluster that changes while it serves. */
+/** Changes the membership of a cluster under load. */
 @Tag("long")
 @Timeout(300)
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "a stopped process has another status there")
 class GrowingClusterIT {
-    /** Without the five seconds between two changes in which all must have been connected. */
+    /** Skips the five seconds for which all members must be connected before each change. */
     private static final String AT_ONCE = "--strict-reconfig-check=false";
 
     @TempDir

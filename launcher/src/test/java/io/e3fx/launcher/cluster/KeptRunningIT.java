@@ -22,7 +22,7 @@ import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Members that outlive their owner, and owners that take orders; real processes. */
+/** Tests detached members and commands to the owner, with real processes. */
 @Tag("long")
 @Timeout(300)
 class KeptRunningIT {
@@ -90,7 +90,7 @@ class KeptRunningIT {
         for (String name : List.of("etcd1", "etcd2", "etcd3")) {
             assertThat(link.give(new Order.Stop(name))).contains(name + " is stopped");
         }
-        // None of them can serve before another runs.
+        // No member can become ready until a second one is running.
         assertThat(link.give(new Order.Start(List.of("etcd1", "etcd2", "etcd3")))
                         .orElseThrow())
                 .startsWith(

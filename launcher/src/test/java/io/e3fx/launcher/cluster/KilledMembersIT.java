@@ -21,7 +21,7 @@ import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What was acknowledged is there, whoever was killed. */
+/** Acknowledged writes survive when members are killed. */
 @Tag("long")
 @Timeout(300)
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "the printed commands are for another shell")
@@ -88,7 +88,7 @@ class KilledMembersIT {
         }
     }
 
-    /** Each key is written once, and noted only when its member has said that it is done. */
+    /** Writes each key once, and records it only if the write was acknowledged. */
     private static void write(MemberLayout member, Queue<String> acknowledged, AtomicBoolean enough) {
         try (V2Client client = new V2Client(List.of(member.endpoint()))) {
             for (int i = 0; !enough.get(); i++) {
@@ -97,7 +97,7 @@ class KilledMembersIT {
                     client.set(key, key);
                     acknowledged.add(key);
                 } catch (EtcdException e) {
-                    // Not acknowledged: it may be there or not.
+                    // Not acknowledged, so the write may or may not have been applied.
                     Thread.onSpinWait();
                 }
             }

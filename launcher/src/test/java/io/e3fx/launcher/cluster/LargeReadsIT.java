@@ -72,7 +72,7 @@ class LargeReadsIT {
         MemberLayout only = cluster.members().getFirst();
         List<String> command = new ArrayList<>(
                 NodeCommand.of(NodeRuntime.find(), cluster, only).arguments());
-        // It would compact the deleted values at the quota before the watchers read them.
+        // This flag would compact the deleted values at the quota before the watchers read them.
         command.remove("--auto-compaction-near-quota");
         // Unlike most members in tests, this one works hard enough to need the optimizing compiler.
         command.add(command.indexOf("-jar"), "-XX:TieredStopAtLevel=4");

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What is left when an owner has gone: processes, and the mark that they stay. */
+/** Tests the processes and the detached marker that an owner leaves behind. */
 @DisabledOnOs(OS.WINDOWS)
 class LeftBehindTest {
 
@@ -133,7 +133,7 @@ class LeftBehindTest {
         assertThat(first).noneMatch(ClusterEvent.Died.class::isInstance);
     }
 
-    /** None of its members could be started. */
+    /** Returns a runtime that cannot start any member. */
     private NodeRuntime nothing() {
         Path nowhere = home.resolve("nowhere");
         return new NodeRuntime(nowhere, nowhere, Optional.empty());

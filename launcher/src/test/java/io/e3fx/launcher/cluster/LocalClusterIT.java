@@ -34,7 +34,7 @@ class LocalClusterIT {
 
     private static final OptionalInt KILLED = OptionalInt.of(137);
 
-    // A blank and a quote: commands and class paths must survive them.
+    // The name contains a space and a quote, which command lines and class paths must handle.
     @TempDir(factory = AwkwardFolder.class)
     private Path temporary;
 
@@ -260,7 +260,7 @@ class LocalClusterIT {
         });
     }
 
-    /** A member that just came back, or was not asked to write, may be a moment behind. */
+    /** Polls, because a member that just restarted or did not handle the write may lag briefly. */
     private static void awaitValue(V2Client client, String key, String value) throws Exception {
         ClusterFixture.await(key, Duration.ofSeconds(20), () -> {
             try {

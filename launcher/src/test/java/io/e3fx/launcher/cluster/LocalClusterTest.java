@@ -13,7 +13,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a cluster does without its members' processes; none could be started here. */
+/** Tests the behaviour that needs no member processes; this runtime cannot start any. */
 class LocalClusterTest {
 
     @TempDir

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Changes of the members that a crash cut off, with real members. */
+/** Tests membership changes that a crash interrupted, with real members. */
 @Tag("long")
 @Timeout(300)
 class MemberChangesIT {
@@ -54,7 +54,7 @@ class MemberChangesIT {
     void theNextStartFinishesWhatACrashCutOff() throws Exception {
         write("etcd1", "yes");
 
-        // Recorded, and no more.
+        // Crashed right after recording the addition.
         restartWith(joining("etcd4"));
         assertSettled("etcd1", "etcd2", "etcd3", "etcd4");
         assertThat(read("etcd4")).isEqualTo("yes");
@@ -62,12 +62,12 @@ class MemberChangesIT {
                 .contains(new ClusterEvent.Added(
                         "etcd4", cluster.layout().member("etcd4").endpoint()));
 
-        // Recorded; the cluster was not told yet.
+        // Crashed after recording the removal, but before sending it to the cluster.
         restartWith(beginning("etcd4", new Unfinished.Leaving(id("etcd4"))));
         assertSettled("etcd1", "etcd2", "etcd3");
         assertThat(folder.resolve("etcd4.etcd")).doesNotExist();
 
-        // The cluster was told; the data is still there.
+        // Crashed after removing the member, but before deleting its data.
         String id = id("etcd2");
         ClusterRecord.Entry wiping = beginning("etcd2", new Unfinished.Wiping(id));
         try (V2Client client = new V2Client(List.of(cluster.layout().endpoints().getFirst()))) {

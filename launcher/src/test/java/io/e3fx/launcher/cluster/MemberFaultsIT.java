@@ -18,7 +18,7 @@ import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Changes of the members that meet with faults. */
+/** Tests membership changes under faults. */
 @Timeout(300)
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "a stopped process has another status there")
 @Tag("long")
@@ -69,12 +69,12 @@ class MemberFaultsIT {
         }
     }
 
-    /** What becomes of it is seen later. */
+    /** Sends one removal request. The caller checks the outcome later. */
     private static void askOnce(ChangingCluster cluster, ChangingCluster.Ship through, ChangingCluster.Ship removed) {
         try {
             cluster.send(through, "DELETE", "/v2/members/" + removed.id(), "");
         } catch (IOException e) {
-            // It was killed while it was at it.
+            // The member was killed while handling the request.
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
@@ -118,7 +118,7 @@ class MemberFaultsIT {
             assertThat(moved.process().waitFor(60, TimeUnit.SECONDS)).isTrue();
             assertThat(moved.process().exitValue()).isEqualTo(1);
             assertThat(cluster.log(moved)).contains("member " + moved.id() + " has already been bootstrapped");
-            // Under a new ID it is welcome.
+            // The member can rejoin with a new ID.
             cluster.askToRemove(other, moved);
             cluster.add(other, moved);
             cluster.start(moved, "existing", members, ANY);
@@ -137,7 +137,7 @@ class MemberFaultsIT {
         return members;
     }
 
-    /** Through each of these, as soon as it takes it. */
+    /** Writes through each member, retrying until it accepts the write. */
     private static void write(List<ChangingCluster.Ship> members, String directory) throws Exception {
         for (ChangingCluster.Ship member : members) {
             try (V2Client client = new V2Client(List.of(member.endpoint()))) {

@@ -18,7 +18,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 
-/** Writes and watches through many members at once; notes what was acknowledged and what was seen. */
+/** Writes and watches through many members concurrently, and records the acknowledged writes and received events. */
 final class MemberLoad implements AutoCloseable {
     /** Slow enough for a watcher that fetches one event at a time. */
     private static final Duration BETWEEN_WRITES = Duration.ofMillis(30);
@@ -29,13 +29,13 @@ final class MemberLoad implements AutoCloseable {
     private final List<Thread> writers = new ArrayList<>();
     private final List<Thread> threads = new ArrayList<>();
 
-    /** Keys by the index at which they were written, as far as a member said that it is done. */
+    /** The keys of acknowledged writes, by etcd index. */
     final Map<Long, String> acknowledged = new ConcurrentHashMap<>();
 
     final List<Watcher> watchers = new CopyOnWriteArrayList<>();
     final AtomicReference<String> failure = new AtomicReference<>("");
 
-    /** Somebody who must see everything from some index on. */
+    /** A watcher that must receive every event from its start index on. */
     static final class Watcher {
         private final String name;
         private final Set<Long> seen = ConcurrentHashMap.newKeySet();
@@ -50,7 +50,7 @@ final class MemberLoad implements AutoCloseable {
             return name;
         }
 
-        /** What it has not seen of these. */
+        /** Returns the given indexes for which no event was received. */
         List<Long> missing(Set<Long> indexes) {
             return indexes.stream()
                     .filter(index -> index >= fromIndex && !seen.contains(index))
@@ -59,7 +59,7 @@ final class MemberLoad implements AutoCloseable {
         }
     }
 
-    /** Each key is written once, and noted only when its member has said that it is done. */
+    /** Writes each key once, and records it only if the write was acknowledged. */
     void writeThrough(ChangingCluster.Ship member) {
         writers.add(Thread.startVirtualThread(() -> write(member)));
     }
@@ -72,7 +72,7 @@ final class MemberLoad implements AutoCloseable {
                     Event event = client.set(key, key).value();
                     acknowledged.put(event.node().modRevision(), key);
                 } catch (EtcdException e) {
-                    // Not acknowledged: it may be there or not.
+                    // Not acknowledged, so the write may or may not have been applied.
                 }
                 LockSupport.parkNanos(BETWEEN_WRITES.toNanos());
             }
@@ -82,9 +82,9 @@ final class MemberLoad implements AutoCloseable {
     }
 
     /**
-     * One event at a time with waitIndex, from this member, or from others when it goes.
+     * Long-polls the member with waitIndex, and fails over to the others if it becomes unavailable.
      *
-     * @param others may change meanwhile
+     * @param others may be modified concurrently
      */
     void pollThrough(ChangingCluster.Ship member, CopyOnWriteArrayList<ChangingCluster.Ship> others, long fromIndex) {
         Watcher watcher = new Watcher("poll at " + member.name(), fromIndex);
@@ -121,7 +121,7 @@ final class MemberLoad implements AutoCloseable {
         }
     }
 
-    /** A stream from this member, which must not break. */
+    /** Opens a streaming watch on the member. The stream must not break. */
     void streamThrough(ChangingCluster.Ship member) {
         Watcher watcher = new Watcher("stream at " + member.name(), Long.MAX_VALUE);
         watchers.add(watcher);
@@ -147,7 +147,7 @@ final class MemberLoad implements AutoCloseable {
         }
     }
 
-    /** No writes any more; what was written is still watched. */
+    /** Stops the writers. The watchers continue. */
     void enough() throws InterruptedException {
         enough.set(true);
         for (Thread writer : writers) {

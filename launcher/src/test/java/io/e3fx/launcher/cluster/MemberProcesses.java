@@ -14,8 +14,7 @@ import java.util.List;
 import java.util.SequencedMap;
 
 /**
- * Real members of one cluster, each a process, for tests that ask them over the wire. They end with this object, or with the
- * test's own process.
+ * A cluster of real member processes for protocol tests. They exit when this object is closed or the test JVM exits.
  */
 public final class MemberProcesses implements AutoCloseable {
     private final ClusterLayout layout;
@@ -26,8 +25,8 @@ public final class MemberProcesses implements AutoCloseable {
     }
 
     /**
-     * Founds a cluster of so many members in this folder and waits until all are healthy and the last change of the founding
-     * is done, so that no index grows by itself any more.
+     * Bootstraps a cluster, and waits until all members are healthy and the last bootstrap write is applied, so that
+     * the indexes are stable.
      */
     public static MemberProcesses start(Path folder, int count, String... moreFlags) throws Exception {
         List<Integer> free = ClusterFixture.freePorts(2 * count);
@@ -74,12 +73,12 @@ public final class MemberProcesses implements AutoCloseable {
         }
     }
 
-    /** Where clients reach the members, in the order of their founding. */
+    /** Returns the client URLs in member order. */
     public List<URI> clientUrls() {
         return layout.members().stream().map(member -> member.endpoint().uri()).toList();
     }
 
-    /** The same, with the leader's first. */
+    /** Returns the client URLs, the leader's first. */
     public List<URI> leaderFirst() throws Exception {
         try (V2Client client = new V2Client(layout.endpoints())) {
             Member leader = client.leader().value().orElseThrow();
@@ -93,12 +92,12 @@ public final class MemberProcesses implements AutoCloseable {
         return leader.clientUrls().contains(url);
     }
 
-    /** The process of a member, counted from 0. */
+    /** Returns the process of the member at the given zero-based index. */
     public Process process(int member) {
         return processes.get(member);
     }
 
-    /** What a member, counted from 0, has logged so far. */
+    /** Returns the log of the member at the given zero-based index. */
     public String log(int member) throws IOException {
         return Files.readString(layout.members().get(member).logFile());
     }

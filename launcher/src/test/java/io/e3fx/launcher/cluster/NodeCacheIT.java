@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The cache that makes nodes start quickly: that it is made, used, and passed over where it does not fit. */
+/** Tests that the AOT cache is created, used, and ignored when it is stale. */
 @Tag("long")
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
 final class NodeCacheIT {
@@ -78,7 +78,7 @@ final class NodeCacheIT {
                 original.javaHome(), lib.resolve(original.nodeJar().getFileName()), Optional.empty());
     }
 
-    /** What a node says of itself, and with these flags the JVM of what it does. */
+    /** Returns the node's version output, and any JVM logging that the flags enable. */
     private static String versions(NodeRuntime runtime, String... flags) throws Exception {
         List<String> command = runtime.command(List.of(flags), List.of("--version"));
         Process process = new ProcessBuilder(command).redirectErrorStream(true).start();

@@ -149,7 +149,7 @@ class OwnerPortTest {
         assertThat(link.give(new Order.Down())).isEmpty();
     }
 
-    /** Its file stays when it is killed, and its port is given to the next who asks for one. */
+    /** A killed owner leaves its file behind, and another owner may be assigned the same port. */
     @Test
     void theOwnerOfAnotherClusterIsNotTakenForOne() throws Exception {
         OwnerLink link = OwnerLink.find(files).orElseThrow();
@@ -168,7 +168,7 @@ class OwnerPortTest {
             InputStream in = socket.getInputStream();
             return new String(in.readAllBytes(), StandardCharsets.UTF_8);
         } catch (SocketException _) {
-            // Cut off while it was still writing.
+            // The server closed the connection during the write.
             return "";
         }
     }

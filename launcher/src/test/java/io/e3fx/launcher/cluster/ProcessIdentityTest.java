@@ -41,7 +41,7 @@ class ProcessIdentityTest {
     @Test
     @EnabledOnOs(OS.LINUX)
     void oneThatHasEndedAndThatNobodyHasLookedAfterIsNotFound() throws Exception {
-        // The shell becomes a program that does not care for its child.
+        // The shell execs a program that never reaps its child.
         Process parent = new ProcessBuilder("sh", "-c", "sleep 60 & echo $!; exec sleep 60").start();
         try (BufferedReader out = parent.inputReader()) {
             ProcessHandle child =

@@ -15,7 +15,7 @@ class ProcessTableFileTest {
     @TempDir
     private Path folder;
 
-    /** It has left the process running, and still sees it end when the next owner stops it. */
+    /** The previous owner left the process running, and still observes its exit when the next owner stops it. */
     @Test
     void anOwnerThatHasGivenUpDoesNotOverwriteWhatTheNextOneNotes() {
         ClusterFiles files = new ClusterFiles(folder);

@@ -12,7 +12,9 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Three members of the real etcd (Debian: etcd-server) with the v2 API, named as ours: what ours are compared with. */
+/**
+ * A reference cluster of real etcd members (Debian: etcd-server), with the v2 API and the same names as e3fx members.
+ */
 public final class RealEtcdCluster implements AutoCloseable {
     private static final int MEMBERS = 3;
 
@@ -23,7 +25,7 @@ public final class RealEtcdCluster implements AutoCloseable {
         this.endpoints = endpoints;
     }
 
-    /** Whether there is one on the path. */
+    /** Returns whether etcd is on the PATH. */
     public static boolean isInstalled() throws InterruptedException {
         try {
             Process version = new ProcessBuilder("etcd", "--version")
@@ -37,15 +39,15 @@ public final class RealEtcdCluster implements AutoCloseable {
     }
 
     /**
-     * Starts them on free ports, and waits until all are healthy.
+     * Starts three members on free ports and waits until all are healthy.
      *
-     * @param folder where their data and logs go
+     * @param folder the directory for their data and logs
      */
     public static RealEtcdCluster start(Path folder) throws Exception {
         return start(folder, MEMBERS);
     }
 
-    /** The same with this many members. */
+    /** Starts the given number of members and waits until all are healthy. */
     public static RealEtcdCluster start(Path folder, int members) throws Exception {
         List<Integer> ports = ClusterFixture.freePorts(2 * members);
         List<Endpoint> endpoints = ports.subList(members, 2 * members).stream()
@@ -65,12 +67,11 @@ public final class RealEtcdCluster implements AutoCloseable {
         }
     }
 
-    /** Where the clients of each member connect. */
     public List<Endpoint> endpoints() {
         return endpoints;
     }
 
-    /** The process of the member at this place of {@link #endpoints}. */
+    /** Returns the PID of the member at the given index of {@link #endpoints}. */
     public long pid(int member) {
         return processes.get(member).pid();
     }

@@ -33,9 +33,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * What users stored opens whole in every later release: clusters as releases with data format 1 left them, with keys, times to live,
- * users, and a log behind a snapshot. They come to the newest format, in which the v3 API has its keys. They are on the ports 9710 to
- * 9751.
+ * Checks that data from earlier releases remains fully readable. The fixtures are clusters in data format 1 with keys,
+ * TTLs, users, and log entries after a snapshot. They are migrated to the newest format, which adds the v3 keyspace.
+ * The clusters use ports 9710 to 9751.
  */
 @Timeout(300)
 class RecordedDataIT {
@@ -94,7 +94,7 @@ class RecordedDataIT {
         return ByteSequence.from(text, UTF_8);
     }
 
-    /** With all that was written: what is behind it in the log then has none of that. */
+    /** Takes a snapshot of all writes, so that a restart cannot recover them from the log instead. */
     private static void takeSnapshot(MemberLayout member) throws Exception {
         String token = Files.readString(member.dataDirectory().resolve("member").resolve("admin-token"));
         HttpRequest request = HttpRequest.newBuilder(URI.create(member.endpoint() + "/e3fx/v1/admin/snapshot"))
@@ -117,7 +117,7 @@ class RecordedDataIT {
         }
     }
 
-    /** The seconds that are left are not the same. */
+    /** Reads a key, ignoring the remaining TTL, which varies. */
     private static String get(V2Client client, String key) throws Exception {
         RawRequest request = new RawRequest(
                 "GET",

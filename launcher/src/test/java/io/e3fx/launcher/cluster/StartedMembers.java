@@ -11,8 +11,8 @@ import java.util.SequencedMap;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Three members of ours or of the real etcd, each a process with the settings that {@code e3fx up} gives, for measurements. Nothing
- * here waits until they serve.
+ * Three e3fx or etcd member processes with the settings of {@code e3fx up}, for benchmarks. No method waits for them to
+ * become ready.
  */
 public final class StartedMembers implements AutoCloseable {
     private static final int MEMBERS = 3;
@@ -26,13 +26,12 @@ public final class StartedMembers implements AutoCloseable {
         this.layout = layout;
     }
 
-    /** Which program. */
     public enum Program {
         E3FX,
         ETCD
     }
 
-    /** Starts them on free ports, one right after the other, in a new folder; their output goes to files in it. */
+    /** Starts the members on free ports without delay between them. Their output goes to files in the new directory. */
     public static StartedMembers start(Program program, Path folder) throws ClusterException, IOException {
         List<Integer> free = ClusterFixture.freePorts(2 * MEMBERS);
         SequencedMap<String, MemberPorts> ports = new LinkedHashMap<>();
@@ -68,17 +67,15 @@ public final class StartedMembers implements AutoCloseable {
         return builder;
     }
 
-    /** Where the clients of each member connect. */
     public List<Endpoint> endpoints() {
         return layout.endpoints();
     }
 
-    /** Their process IDs. */
     public List<Long> pids() {
         return processes.stream().map(Process::pid).toList();
     }
 
-    /** Starts all that were stopped or killed. */
+    /** Starts all members that were stopped or killed. */
     public void startAll() throws IOException {
         for (int i = 0; i < MEMBERS; i++) {
             if (processes.size() == i) {
@@ -89,7 +86,7 @@ public final class StartedMembers implements AutoCloseable {
         }
     }
 
-    /** Asks all to end. The last member of etcd waits for the others, which have gone, and is killed after a while. */
+    /** Stops all members. The last etcd member hangs waiting for its stopped peers, and is killed after a timeout. */
     public void stopAll() throws InterruptedException {
         processes.forEach(Process::destroy);
         for (Process process : processes) {

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Users on three real members, with small snapshots and a log that says all it can. */
+/** Tests users on three real members, with frequent snapshots and the most verbose logging. */
 @Timeout(180)
 class UsersIT {
     private static final String ROOT = "root:the password of root";
@@ -103,7 +103,7 @@ class UsersIT {
         return Base64.getEncoder().encodeToString(who.getBytes(UTF_8));
     }
 
-    /** A member learns of what another one has answered a moment later. */
+    /** Polls, because a member may apply a change shortly after another member has acknowledged it. */
     private void awaitStatus(URI url, String who, int status) throws Exception {
         ClusterFixture.await(
                 who + " is answered " + status + " by " + url,

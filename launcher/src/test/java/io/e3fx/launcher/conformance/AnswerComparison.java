@@ -10,9 +10,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Finds everything in an answer that is not as it was recorded, down to the bytes. Confined to one thread. */
+/** Compares a response with its recording, byte for byte. Confined to one thread. */
 final class AnswerComparison {
-    /** Headers that are compared in each answer; of these one that is not expected must be absent. */
+    /** Headers that are always compared. If the recording lacks one, the response must lack it too. */
     private static final List<String> TRACKED = List.of(
             "Content-Type",
             "X-Etcd-Cluster-Id",
@@ -34,10 +34,10 @@ final class AnswerComparison {
     }
 
     /**
-     * One sentence for each difference.
+     * Returns a description of each difference.
      *
-     * @param expect as in the recording
-     * @param alsoTracked headers that are compared beside the usual ones
+     * @param expect the recorded response
+     * @param alsoTracked additional headers to compare
      */
     static List<String> differences(JsonValue expect, PlayedAnswer answer, List<String> alsoTracked, Names names) {
         AnswerComparison comparison = new AnswerComparison(names);
@@ -136,7 +136,7 @@ final class AnswerComparison {
         }
     }
 
-    /** Go writes what is no UTF-8 as an escape, which reads like the character itself. */
+    /** Go writes invalid UTF-8 as an escaped U+FFFD, which parses the same as the literal character. */
     private static String asWritten(String text) {
         return text.replace("\\ufffd", "\ufffd");
     }
@@ -211,7 +211,7 @@ final class AnswerComparison {
         return Long.compareUnsigned(Long.parseUnsignedLong(oneId, 16), Long.parseUnsignedLong(otherId, 16));
     }
 
-    /** By what names an element: a node's key, a member's name and peer URL. */
+    /** Sorts nodes by key, and members by name and peer URL. */
     private List<JsonValue> sorted(List<JsonValue> elements) {
         return elements.stream()
                 .sorted((one, other) -> identity(one).compareTo(identity(other)))

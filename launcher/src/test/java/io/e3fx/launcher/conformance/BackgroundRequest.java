@@ -14,11 +14,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
-/** A request whose answer is read by a thread of its own, line by line. Used by one thread. */
+/** A request whose response is read line by line on a background thread. Its methods are not thread-safe. */
 final class BackgroundRequest implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
-    /** How long more lines may come behind the expected ones. */
+    /** How long to wait for extra lines after the expected ones. */
     private static final Duration MORE = Duration.ofMillis(200);
 
     private final CompletableFuture<WireClient> client = new CompletableFuture<>();
@@ -45,7 +45,7 @@ final class BackgroundRequest implements AutoCloseable {
         }
     }
 
-    /** Waits until a line has come, or the answer has ended, but no longer than this. */
+    /** Waits up to the given time for the first line or the end of the response. */
     void awaitLine(Duration time) {
         CompletableFuture.anyOf(firstLine, ended)
                 .handle((done, failure) -> true)
@@ -53,7 +53,7 @@ final class BackgroundRequest implements AutoCloseable {
                 .join();
     }
 
-    /** Whether the head of the answer comes within this time. */
+    /** Returns whether the response headers arrive within the given time. */
     boolean hasHeadWithin(Duration time) throws InterruptedException {
         try {
             return client.get(time.toMillis(), TimeUnit.MILLISECONDS) != null;
@@ -63,9 +63,10 @@ final class BackgroundRequest implements AutoCloseable {
     }
 
     /**
-     * What has come since the last call.
+     * Returns the lines received since the last call.
      *
-     * @param count waits for so many lines, and a moment more; 0 waits for the timeout, absent for the end of the answer
+     * @param count the number of lines to wait for, followed by a short wait for extra ones; 0 waits for the whole
+     *     timeout, and empty waits for the end of the response
      */
     PlayedAnswer collect(OptionalInt count, Duration timeout) throws InterruptedException {
         long end = System.nanoTime() + timeout.toNanos();

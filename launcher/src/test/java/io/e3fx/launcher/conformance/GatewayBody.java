@@ -14,16 +14,16 @@ import java.util.SequencedMap;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 
-/** JSON of the v3 API, in which keys and values are base64, and the same with plain texts, as recordings have it. */
+/** Converts between gateway JSON, where keys and values are base64, and recordings, where they are plain text. */
 final class GatewayBody {
     private static final Set<String> BYTES = Set.of("key", "range_end", "value", "keys");
 
-    /** What changes the texts in a field of bytes. */
+    /** Converts the strings in bytes fields. */
     private final UnaryOperator<String> bytes;
 
     private final UnaryOperator<String> others;
 
-    /** The services lock and election have names that are bytes, too. */
+    /** In the lock and election services, names are bytes fields too. */
     private final boolean hasNames;
 
     private GatewayBody(UnaryOperator<String> bytes, UnaryOperator<String> others, String call) {
@@ -32,7 +32,7 @@ final class GatewayBody {
         this.hasNames = call.matches("(lock|election)/.*");
     }
 
-    /** What is sent for a recorded body; a list stands for several messages, one behind the other. */
+    /** Encodes a recorded request body. A list stands for several consecutive messages. */
     static String written(JsonValue recorded, String call, Names names) {
         GatewayBody body = new GatewayBody(text -> base64(names.expand(text)), names::expand, call);
         List<JsonValue> messages =
@@ -44,7 +44,7 @@ final class GatewayBody {
                         .toList());
     }
 
-    /** What was received, as recordings have it; empty when it is no object. */
+    /** Decodes a response into the recordings' form. Empty if the response is not a JSON object. */
     static Optional<JsonValue> read(String text, String call) {
         GatewayBody body = new GatewayBody(GatewayBody::decoded, other -> other, call);
         return JsonValue.parse(text)
@@ -75,7 +75,7 @@ final class GatewayBody {
         return BYTES.contains(field) || (hasNames && field.equals("name"));
     }
 
-    /** With {@code {"times": 3, "of": X}} written out. */
+    /** Expands repetitions such as {@code {"times": 3, "of": X}}. */
     private static List<JsonValue> repeated(List<JsonValue> values) {
         List<JsonValue> all = new ArrayList<>();
         for (JsonValue value : values) {
@@ -91,7 +91,7 @@ final class GatewayBody {
         return all;
     }
 
-    /** With the blanks that the recorded bodies had: refusals name places in them. */
+    /** Restores the whitespace of the recorded bodies, because error messages refer to offsets in them. */
     private static String spaced(String compact) {
         StringBuilder spaced = new StringBuilder();
         boolean isInText = false;
@@ -111,7 +111,7 @@ final class GatewayBody {
         return Base64.getEncoder().encodeToString(WireClient.bytes(text));
     }
 
-    /** What is no UTF-8 as {@link WireClient#bytes} takes it. */
+    /** Decodes base64, representing invalid UTF-8 as {@link WireClient#bytes} expects. */
     private static String decoded(String base64) {
         byte[] decoded = Base64.getDecoder().decode(base64);
         CharsetDecoder decoder = UTF_8.newDecoder();

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 
-/** Finds what is not as it was recorded in an answer of the v3 API over JSON. Confined to one thread. */
+/** Compares a response of the v3 JSON gateway with its recording. Confined to one thread. */
 final class GatewayComparison {
     private final Names names;
     private final boolean isPartial;
@@ -21,10 +21,10 @@ final class GatewayComparison {
     }
 
     /**
-     * One sentence for each difference.
+     * Returns a description of each difference.
      *
-     * @param step the recorded one, with what is expected
-     * @param call what was asked, below {@code /v3/}; empty for other paths
+     * @param step the recorded step, including the expected response
+     * @param call the request path below {@code /v3/}; empty for other paths
      */
     static List<String> differences(JsonValue step, String call, PlayedAnswer answer, Names names) {
         JsonValue expect = step.field("expect").orElse(new JsonValue.Fields(new LinkedHashMap<>()));
@@ -63,7 +63,7 @@ final class GatewayComparison {
         header(name, expected instanceof JsonValue.Text(var text) ? text : "null", head);
     }
 
-    /** One that is {@code null} must be absent. */
+    /** An expected value of {@code null} means that the header must be absent. */
     private void header(String name, String expected, Head head) {
         String got = head.value(name);
         if (!(expected.equals("null") ? got.isEmpty() : names.fits(expected, got))) {
@@ -94,7 +94,7 @@ final class GatewayComparison {
         }
     }
 
-    /** One message with all events, where the member may choose how to group them. */
+    /** Merges all events into one message, for cases in which the member may batch them as it likes. */
     private static List<JsonValue> merged(List<JsonValue> messages) {
         List<JsonValue> events = messages.stream()
                 .flatMap(message -> message.field("result").stream())
@@ -126,7 +126,7 @@ final class GatewayComparison {
         return switch (got) {
             case JsonValue.Text(var text)
             when pattern.startsWith("<ttl:") ->
-                // Ours may come within the first second.
+                // e3fx may respond within the first second, so the TTL can be one higher.
                 names.fitsNumber(pattern, text) || names.fitsNumber(pattern, "" + (Long.parseLong(text) - 1));
             case JsonValue.Text(var text) -> names.fits(pattern, text);
             case JsonValue.Number(var digits) -> pattern.startsWith("<") && names.fits(pattern, digits);
@@ -141,7 +141,7 @@ final class GatewayComparison {
                         () -> add(where + ": " + name + " is missing")));
         Optional<JsonValue> message = got.field("message");
         ((JsonValue.Fields) got).values().forEach((name, value) -> {
-            // Gateways of several versions have these; ours suits the clients of all.
+            // These fields vary between gateway versions; e3fx sends all of them, to support every client.
             boolean isKnownTwice = (name.equals("error") && Optional.of(value).equals(message))
                     || name.equals("grpc_code")
                     || name.equals("http_code");
@@ -151,7 +151,10 @@ final class GatewayComparison {
         });
     }
 
-    /** A list that begins with {@code <some>} must contain the others; members and keys come in any order. */
+    /**
+     * If the expected list starts with {@code <some>}, extra elements are allowed. Members and keys may be in any
+     * order.
+     */
     private void elements(String where, List<JsonValue> expected, List<JsonValue> got) {
         if (!expected.isEmpty() && expected.getFirst().equals(new JsonValue.Text("<some>"))) {
             for (JsonValue one : expected.subList(1, expected.size())) {
@@ -184,7 +187,7 @@ final class GatewayComparison {
         return inner.differences.isEmpty();
     }
 
-    /** Recorded is the revision alone; the cluster, the member and the term must be right, too. */
+    /** The recording has only the revision, but the cluster ID, member ID and term are checked too. */
     private void header(String where, String revision, JsonValue got) {
         String expected = "cluster_id=%s member_id=%s revision=%s raft_term=1 or more"
                 .formatted(names.expand("<cid>"), names.expand("<asked.id>"), names.expand(revision));

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Whatever is not as recorded is found. */
+/** Checks that the comparison detects every deviation from a recording. */
 class GatewayComparisonTest {
     private static final JsonValue STEP = JsonValue.parse("""
                             {"expect": {"status": 200, "body": {"header": "<r+1>", "count": "2", "more": true,

@@ -17,8 +17,7 @@ import java.util.Set;
 import java.util.zip.CRC32;
 
 /**
- * Plays recordings of the v3 API over JSON against a cluster to which nobody else writes. Confined to one
- * thread.
+ * Replays recordings of the v3 JSON gateway against a cluster that has no other writers. Confined to one thread.
  *
  * @see GatewayComparison
  */
@@ -34,10 +33,10 @@ final class GatewayPlayer {
     private final Set<String> leases = new LinkedHashSet<>();
     private Names names;
 
-    /** A call whose answers are read in the background. */
+    /** A call whose responses are read in the background. */
     private record Stream(String call, URI member, BackgroundRequest background) {}
 
-    /** Looks who is there; {@code slow} is how many times as long as usual things may take. */
+    /** Discovers the members. All timeouts are multiplied by {@code slow}. */
     GatewayPlayer(List<URI> members, double slow) {
         this.members = members;
         this.slow = slow;
@@ -56,7 +55,7 @@ final class GatewayPlayer {
         }
     }
 
-    /** Plays one and returns a sentence for each thing that was not as recorded; none is success. */
+    /** Replays a recording and returns a description of each difference. An empty list means success. */
     List<String> play(JsonValue recording) throws InterruptedException {
         String name = recording.text("name", "");
         names = new Names(recording.text("prefix", name), cluster, slow);
@@ -212,7 +211,7 @@ final class GatewayPlayer {
         ask("kv/deleterange", GatewayBody.written(keys, "kv/deleterange", names));
     }
 
-    /** By the token that a recording has saved as that of root, if so. */
+    /** Sends a request, with root's token if the recording has saved one. */
     private JsonValue ask(String call, String body) {
         Map<String, JsonValue> step = new LinkedHashMap<>();
         step.put("call", new JsonValue.Text(call));

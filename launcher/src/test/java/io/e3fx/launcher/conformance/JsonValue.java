@@ -12,7 +12,7 @@ import tools.jackson.core.ObjectReadContext;
 import tools.jackson.core.StreamReadConstraints;
 import tools.jackson.core.json.JsonFactory;
 
-/** A JSON value that keeps the order of fields and the digits of numbers. Immutable by use. */
+/** A JSON value that preserves the order of fields and the digits of numbers. Treated as immutable. */
 sealed interface JsonValue {
     record Fields(SequencedMap<String, JsonValue> values) implements JsonValue {}
 
@@ -20,7 +20,7 @@ sealed interface JsonValue {
 
     record Text(String value) implements JsonValue {}
 
-    /** As it was written. */
+    /** A number in its original notation. */
     record Number(String digits) implements JsonValue {}
 
     /** {@code true}, {@code false} or {@code null}. */
@@ -33,7 +33,7 @@ sealed interface JsonValue {
                     .build())
             .build();
 
-    /** Reads one document; empty when the text is none. */
+    /** Parses one document. Empty if the text is not valid JSON. */
     static Optional<JsonValue> parse(String text) {
         try (JsonParser parser = FACTORY.createParser(ObjectReadContext.empty(), text)) {
             if (parser.nextToken() == null) {
@@ -69,7 +69,7 @@ sealed interface JsonValue {
         };
     }
 
-    /** The value of a field; empty when this is no object or has none. */
+    /** Returns the value of a field, or empty if this is not an object or lacks the field. */
     default Optional<JsonValue> field(String name) {
         return this instanceof Fields(var values) ? Optional.ofNullable(values.get(name)) : Optional.empty();
     }
@@ -81,14 +81,14 @@ sealed interface JsonValue {
                 .orElse(otherwise);
     }
 
-    /** The elements of a field; none when it is absent. */
+    /** Returns the elements of an array field, or an empty list if the field is absent. */
     default List<JsonValue> list(String name) {
         return field(name)
                 .map(value -> value instanceof Elements(var values) ? values : null)
                 .orElse(List.of());
     }
 
-    /** The fields of a field that is an object; none when it is absent. */
+    /** Returns the entries of an object field, or an empty map if the field is absent. */
     default Map<String, JsonValue> map(String name) {
         return field(name)
                 .map(value -> value instanceof Fields(var values) ? values : null)
@@ -99,7 +99,7 @@ sealed interface JsonValue {
         return text(name, "false").equals("true");
     }
 
-    /** As Go writes it: no blanks; {@code < > &} and the two line separators are escaped. */
+    /** Serializes as Go does: without whitespace, and with {@code < > &}, U+2028 and U+2029 escaped. */
     default String compact() {
         StringBuilder out = new StringBuilder();
         write(this, out);

@@ -10,8 +10,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What the placeholders of a recording stand for, while it is played: the prefix of its keys ({@code $K}), indexes relative to
- * the one at its start ({@code <i+1>}), members, saved values. Confined to one thread.
+ * Resolves the placeholders of a recording during replay: the key prefix ({@code $K}), indexes relative to the starting
+ * index ({@code <i+1>}), members and saved values. Confined to one thread.
  */
 final class Names {
     private static final Pattern TOKEN = Pattern.compile("<(rep:.+?\\*\\d+|[a-zA-Z0-9_.:+*-]+)>");
@@ -35,11 +35,11 @@ final class Names {
     private long start;
 
     /**
-     * Names for one recording.
+     * Creates the placeholders for one recording.
      *
-     * @param prefix of its keys
-     * @param cluster what is known of the members
-     * @param slow how many times as long as usual things may take
+     * @param prefix the recording's key prefix
+     * @param cluster the values that describe the members
+     * @param slow the multiplier for timing tolerances
      */
     Names(String prefix, Map<String, String> cluster, double slow) {
         this.prefix = prefix;
@@ -59,14 +59,14 @@ final class Names {
         values.remove(name);
     }
 
-    /** The text with all placeholders replaced that stand for one value. */
+    /** Replaces every placeholder that has a single value, and leaves wildcards unchanged. */
     String expand(String text) {
         return TOKEN.matcher(text.replace("$K", prefix))
                 .replaceAll(
                         token -> Matcher.quoteReplacement(value(token.group(1)).orElse(token.group())));
     }
 
-    /** Whether {@code got} fits the expected text. */
+    /** Returns whether the actual text matches the expected text, which may contain placeholders. */
     boolean fits(String expected, String got) {
         Matcher fromNow = TIME_FROM_NOW.matcher(expected);
         if (fromNow.matches()) {
@@ -89,14 +89,14 @@ final class Names {
             at = token.end();
         }
         pattern.append(Pattern.quote(text.substring(at)));
-        // Only where it is needed: values may have ten million characters.
+        // Use a regex only if there are wildcards, because values may have ten million characters.
         return open > 0
                 && Pattern.compile(pattern.toString(), Pattern.DOTALL)
                         .matcher(got)
                         .matches();
     }
 
-    /** Whether a number fits an expected placeholder; the rest of a TTL may be a second shorter. */
+    /** Returns whether a number matches a placeholder. A remaining TTL may be one second less than expected. */
     boolean fitsNumber(String expected, String digits) {
         Matcher ttl = TTL.matcher(expected);
         if (!ttl.matches()) {

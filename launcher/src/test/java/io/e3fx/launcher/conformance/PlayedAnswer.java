@@ -5,23 +5,23 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.e3fx.launcher.conformance.WireClient.Head;
 import java.util.List;
 
-/** What came of a request. */
+/** The outcome of a replayed request. */
 sealed interface PlayedAnswer {
-    /** The whole answer. */
+    /** A complete response. */
     record Whole(Head head, byte[] body) implements PlayedAnswer {
-        /** The body, with U+FFFD for what is no UTF-8. */
+        /** Decodes the body, replacing invalid UTF-8 with U+FFFD. */
         String text() {
             return new String(body, UTF_8);
         }
     }
 
     /**
-     * What a request in the background has received since it was last asked.
+     * The lines that a background request has received since they were last collected.
      *
-     * @param closed whether the server has ended the answer
+     * @param closed whether the server has ended the response
      */
     record Lines(Head head, List<String> lines, boolean closed) implements PlayedAnswer {}
 
-    /** There is none. */
+    /** No response was received. */
     record None(String reason) implements PlayedAnswer {}
 }

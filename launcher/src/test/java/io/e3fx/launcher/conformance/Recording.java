@@ -17,13 +17,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A recorded conversation. README.md beside the recordings explains the format.
+ * A recorded exchange with etcd. The README.md next to the recordings explains the format.
  *
- * @param name unique; also the prefix of its keys
+ * @param name a unique name, also used as the key prefix
  * @param tags such as {@code cluster}
- * @param before steps that are played and not compared
- * @param steps what is compared
- * @param after steps that are played at the end whatever happened, and not compared
+ * @param before setup steps, which are not compared
+ * @param steps the steps whose responses are compared
+ * @param after clean-up steps, which always run and are not compared
  */
 record Recording(String name, Set<String> tags, List<Step> before, List<Step> steps, List<Step> after) {
 
@@ -39,18 +39,17 @@ record Recording(String name, Set<String> tags, List<Step> before, List<Step> st
             "08-cluster",
             "90-auth");
 
-    /** One step of a conversation. */
     sealed interface Step {}
 
     /**
-     * One request and what is expected of its answer.
+     * A request and its expected response.
      *
-     * @param background the name under which a later step awaits its answer; empty when this step waits for it
+     * @param background the name under which a later step awaits the response; empty if this step waits for it
      */
     record Ask(Call call, Optional<String> background, JsonValue expect, Checks checks) implements Step {}
 
     /**
-     * What is sent.
+     * An HTTP request.
      *
      * @param node 0, 1, 2, {@code leader} or {@code follower}
      * @param raw the literal request, or the parts of one
@@ -64,28 +63,28 @@ record Recording(String name, Set<String> tags, List<Step> before, List<Step> st
             Map<String, String> headers) {}
 
     /**
-     * How an answer is come by and compared.
+     * How a response is obtained and compared.
      *
-     * @param repeat how many times the request is sent; the last answer counts
-     * @param retry for how long it is asked again until the answer fits
-     * @param save names for later steps, and where in the body their values are
-     * @param tracked headers that are compared beside the usual ones
+     * @param repeat how many times the request is sent; only the last response is compared
+     * @param retry how long to retry until the response matches
+     * @param save the paths of body values to save for later steps, by name
+     * @param tracked additional headers to compare
      */
     record Checks(int repeat, Duration retry, Map<String, String> save, List<String> tracked) {}
 
     /**
-     * Collects what a request in the background received.
+     * Collects the response of a background request.
      *
-     * @param count until this many lines have come; 0 collects for all of the timeout, absent until the answer ends
+     * @param count the number of lines to wait for; 0 waits for the whole timeout, and empty waits for the end of the
+     *     response
      */
     record Await(String background, OptionalInt count, Duration timeout, JsonValue expect) implements Step {}
 
     record Sleep(Duration time) implements Step {}
 
-    /** Takes the current index as {@code <i>} again. */
+    /** Resets {@code <i>} to the current index. */
     record Rebase(Map<String, String> headers) implements Step {}
 
-    /** All recordings, in their order. */
     static List<Recording> all() {
         return FILES.stream().flatMap(Recording::file).toList();
     }

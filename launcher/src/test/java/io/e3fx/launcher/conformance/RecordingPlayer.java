@@ -22,19 +22,19 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 
 /**
- * Plays recordings against a server that nobody else writes to, one after the other. Confined to one thread.
+ * Replays recordings sequentially against a server that has no other writers. Confined to one thread.
  *
  * @see AnswerComparison
  */
 final class RecordingPlayer {
     private static final Duration TIMEOUT = Duration.ofSeconds(15);
 
-    /** How soon the headers of a watch come. */
+    /** The time within which the headers of a watch must arrive. */
     private static final Duration EARLY = Duration.ofSeconds(3);
 
     private static final Duration PAUSE = Duration.ofMillis(50);
 
-    /** How many of the requests that are only repeated are under way at a time. */
+    /** The maximum number of repeated requests in flight. */
     private static final int AT_ONCE = 16;
 
     private final List<URI> bases;
@@ -44,10 +44,10 @@ final class RecordingPlayer {
     private Names names;
 
     /**
-     * Looks who is there.
+     * Discovers the members.
      *
-     * @param bases where the members are asked: one, or three; the recordings' first node is the first of them
-     * @param slow how many times as long as usual things may take
+     * @param bases the client URLs of one or three members, in the order of the recordings' nodes
+     * @param slow the multiplier for all timeouts
      */
     RecordingPlayer(List<URI> bases, double slow) {
         this.bases = bases;
@@ -80,7 +80,7 @@ final class RecordingPlayer {
         return values.isEmpty() ? "" : ((JsonValue.Text) values.getFirst()).value();
     }
 
-    /** Plays one and returns a sentence for each thing that was not as recorded; none is success. */
+    /** Replays a recording and returns a description of each difference. An empty list means success. */
     List<String> play(Recording recording) throws InterruptedException {
         names = new Names(recording.name(), cluster, slow);
         List<String> problems = new ArrayList<>();

@@ -19,7 +19,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The player finds whatever is not as recorded. The server is a fake that answers right, but for one thing in each test. */
+/**
+ * Checks that the player detects every deviation from a recording. In each test, a fake server gets one detail wrong.
+ */
 final class RecordingPlayerTest {
     private static final String PUT = "PUT /v2/keys/case/a";
     private static final String GET = "GET /v2/keys/case?sorted=true";
@@ -55,10 +57,10 @@ final class RecordingPlayerTest {
                                     """).orElseThrow());
 
     /**
-     * An answer of the fake.
+     * A response of the fake server.
      *
-     * @param parts its body; each is a chunk
-     * @param ends whether it ends then
+     * @param parts the chunks of the body
+     * @param ends whether the response ends after them
      */
     private record Reply(String status, List<String> headers, List<String> parts, boolean ends) {
         void write(OutputStream out) throws IOException {

@@ -22,14 +22,14 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Real members answer as etcd 3.4.23 did when it was recorded, to the byte. Each recording is played through a follower of three
- * members, and through a leader: a single member, unless the recording needs three. Indexes must be exact, so a cluster plays
- * one recording at a time; the two clusters play concurrently.
+ * Real members must reproduce the recorded responses of etcd 3.4.23 byte for byte. Each recording is replayed through a
+ * follower of a three-member cluster, and through a leader, which is a single member unless the recording needs three.
+ * Indexes must be exact, so each cluster replays one recording at a time; the two clusters run concurrently.
  */
 @Timeout(300)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class RecordingsIT {
-    /** How much longer than when it was recorded things may take: several clusters share the machine. */
+    /** The multiplier for timeouts, because several clusters share the machine. */
     private static final double SLOW = 1.5;
 
     private final List<Recording> recordings = Recording.all();
@@ -39,7 +39,7 @@ class RecordingsIT {
     @TempDir
     private static Path folder;
 
-    /** One way to the members, and what was found on it. */
+    /** The endpoints through which recordings are replayed, and the differences found for each recording. */
     private record Way(String name, List<URI> bases, Map<String, CompletableFuture<List<String>>> problems) {}
 
     @BeforeAll

@@ -19,8 +19,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * One request on a connection of its own, sent as it is written (the JDK's client would refuse or change some), and its answer read
- * piece by piece. Confined to one thread, but for {@link #close}.
+ * Sends one request verbatim on its own connection, and reads the response incrementally. The JDK's client would reject
+ * or alter some requests. Confined to one thread, except for {@link #close}.
  */
 final class WireClient implements AutoCloseable {
     private static final int CONTINUE = 100;
@@ -33,12 +33,12 @@ final class WireClient implements AutoCloseable {
     private long left;
     private boolean insideChunks;
 
-    /** A header as it was spelled. */
+    /** A header in its original case. */
     record Header(String name, String value) {}
 
-    /** Status and headers of an answer. */
+    /** The status and headers of a response. */
     record Head(int status, List<Header> headers) {
-        /** The value of the first header of this name, however spelled; empty when there is none. */
+        /** Returns the value of the first header with this name, ignoring case, or an empty string. */
         String value(String name) {
             return headers.stream()
                     .filter(header -> header.name().equalsIgnoreCase(name))
@@ -61,7 +61,7 @@ final class WireClient implements AutoCloseable {
         this.isHead = isHead;
     }
 
-    /** Connects, sends, and reads the head of the answer. */
+    /** Connects, sends the request, and reads the response's status and headers. */
     static WireClient send(URI base, Recording.Call call, Names names, Duration timeout) throws IOException {
         String request = call.raw().map(names::expand).orElseGet(() -> request(base, call, names));
         WireClient client = new WireClient(base, timeout, request.startsWith("HEAD "));
@@ -75,7 +75,7 @@ final class WireClient implements AutoCloseable {
         }
     }
 
-    /** The value of a header that names a user, given as {@code name:password}. */
+    /** Returns the Basic Authorization header value for {@code name:password}. */
     static String basic(String user) {
         return "Basic " + Base64.getEncoder().encodeToString(user.getBytes(UTF_8));
     }
@@ -111,7 +111,7 @@ final class WireClient implements AutoCloseable {
         return bytes.toByteArray();
     }
 
-    /** The server may answer, and close, before it has read all. */
+    /** The server may respond and close the connection before it has read the whole request. */
     private void write(byte[] request) throws IOException {
         try {
             socket.getOutputStream().write(request);
@@ -145,7 +145,7 @@ final class WireClient implements AutoCloseable {
         return head;
     }
 
-    /** All of the body. */
+    /** Reads the whole body. */
     byte[] body() throws IOException {
         ByteArrayOutputStream body = new ByteArrayOutputStream();
         for (int octet = read(); octet >= 0; octet = read()) {
@@ -154,7 +154,7 @@ final class WireClient implements AutoCloseable {
         return body.toByteArray();
     }
 
-    /** The next line of the body with its end; what comes at the end of the body may lack it; empty when nothing is left. */
+    /** Reads the next line of the body, including its terminator if it has one. Empty at the end of the body. */
     byte[] bodyLine() throws IOException {
         ByteArrayOutputStream line = new ByteArrayOutputStream();
         int octet;
@@ -188,7 +188,7 @@ final class WireClient implements AutoCloseable {
         return octet;
     }
 
-    /** The end of a chunk's line may come only with the next one. */
+    /** A chunk's trailing CRLF may not arrive until the next chunk. */
     private void nextChunk() throws IOException {
         if (insideChunks) {
             line();

@@ -1,2 +1,5 @@
-/** Replays recorded conversations with etcd 3.4 and compares; the recordings are in the resources' folder {@code conformance}. */
+/**
+ * Replays recorded exchanges with etcd and compares the responses. The recordings are in the resource directory {@code
+ * conformance}.
+ */
 package io.e3fx.launcher.conformance;

@@ -18,14 +18,14 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Three members, then two, then one, asked over TLS: etcdctl and ours say the same about a cluster of etcd's and one of
- * ours, whoever leads and whatever the members' IDs.
+ * Compares etcdctl and {@code e3fx ctl} over TLS on etcd and e3fx clusters that shrink from three members to one. The
+ * output must match, apart from member IDs and which member is the leader.
  */
 @Tag("long")
 @Timeout(300)
 class EtcdctlClusterIT {
 
-    /** What one program did on one cluster, for each script. */
+    /** The outcomes of each script for one program on one cluster. */
     private record Played(String name, Program program, List<List<ProgramOutcome>> outcomes) {}
 
     @TempDir

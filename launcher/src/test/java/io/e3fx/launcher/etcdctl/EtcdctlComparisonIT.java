@@ -18,8 +18,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Neither etcdctl can tell our member from etcd, nor a script our ctl from etcdctl: each of the four pairs has a fresh
- * cluster of one member, on which the indexes are equal, too.
+ * All four combinations of etcdctl or {@code e3fx ctl} with an etcd or e3fx member must behave the same. Each has a
+ * fresh single-member cluster, so even the indexes are equal.
  */
 @Tag("long")
 @Timeout(300)

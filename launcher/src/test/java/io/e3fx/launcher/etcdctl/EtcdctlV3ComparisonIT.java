@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** With {@code ETCDCTL_API=3}, too, etcdctl cannot tell our member from etcd, nor a script our ctl from etcdctl. */
+/** With {@code ETCDCTL_API=3}, etcdctl and {@code e3fx ctl} must behave the same on etcd and e3fx members. */
 @Tag("long")
 @Timeout(300)
 class EtcdctlV3ComparisonIT {

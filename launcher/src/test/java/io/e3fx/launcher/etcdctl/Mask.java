@@ -5,7 +5,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Covers what is each cluster's own in outputs of the v3 API: IDs, terms, versions, sizes and times; and what Go's client logs. */
+/**
+ * Masks the cluster-specific parts of v3 output (IDs, terms, versions, sizes and times) and the Go client's log lines.
+ */
 final class Mask {
 
     private static final Pattern JSON_NUMBER = Pattern.compile(
@@ -42,7 +44,7 @@ final class Mask {
                         Matcher.quoteReplacement(TIME.matcher(match.group()).replaceAll("TIME")));
     }
 
-    /** Columns are as wide as what stands in them. */
+    /** Normalizes column widths, which depend on the masked content. */
     private static String narrow(MatchResult row) {
         return Matcher.quoteReplacement(row.group().replaceAll(" +", " ").replaceAll("-+", "-"));
     }

@@ -4,19 +4,13 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/**
- * What a command did. Immutable.
- *
- * @param status its exit status
- * @param out standard output
- * @param err standard error
- */
+/** The exit status, standard output and standard error of a command. */
 record ProgramOutcome(int status, String out, String err) {
 
-    /** Nothing yet: it goes on in the background. */
+    /** The placeholder for a command that is still running in the background. */
     static final ProgramOutcome BEGUN = new ProgramOutcome(0, "", "");
 
-    /** The same with names for what differs between servers. */
+    /** Returns a copy in which server-specific values are replaced by their variable names. */
     ProgramOutcome named(Map<String, String> names) {
         String namedOut = out;
         String namedErr = err;
@@ -28,7 +22,7 @@ record ProgramOutcome(int status, String out, String err) {
     }
 
     /**
-     * The same whatever the order of the members, which follows their IDs, and whoever leads: lines and the parts of lists
+     * Returns a copy that is independent of the members' order and of which one is the leader: lines and list elements
      * are sorted, and leaders are only counted.
      */
     ProgramOutcome ofAnyMember() {

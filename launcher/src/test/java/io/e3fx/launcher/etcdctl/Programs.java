@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 
-/** The two programs: the real etcdctl in a process of its own, ours in this one. */
+/** Runs the real etcdctl in a separate process, and {@code e3fx ctl} in this one. */
 final class Programs {
 
     private static final int PATIENCE_SECONDS = 60;
@@ -32,7 +32,7 @@ final class Programs {
         }
     }
 
-    /** The same program with timeouts that a busy machine meets, unless the command sets its own. */
+    /** Wraps a program with timeouts that suit a busy machine, unless the command sets its own. */
     static ScriptPlayer.Program v2(ScriptPlayer.Program program) {
         return (words, environment, input) -> {
             List<String> all = new ArrayList<>(words);
@@ -43,12 +43,12 @@ final class Programs {
         };
     }
 
-    /** The same program for the v3 API. */
+    /** Wraps a program so that it uses the v3 API. */
     static ScriptPlayer.Program v3(ScriptPlayer.Program program) {
         return (words, environment, input) -> {
             Map<String, String> more = new HashMap<>(environment);
             more.put("ETCDCTL_API", "3");
-            // What is slow on a busy machine is no difference.
+            // A timeout on a busy machine must not show up as a difference.
             more.putIfAbsent("ETCDCTL_COMMAND_TIMEOUT", "30s");
             more.put("ETCDCTL_DIAL_TIMEOUT", more.get("ETCDCTL_COMMAND_TIMEOUT"));
             return program.start(words, more, input);
@@ -67,7 +67,7 @@ final class Programs {
         try (OutputStream in = process.getOutputStream()) {
             in.write(input.getBytes(StandardCharsets.UTF_8));
         } catch (IOException e) {
-            // It did not want to read it.
+            // The process did not read its input.
         }
         Collected out = new Collected(process.getInputStream());
         Collected err = new Collected(process.getErrorStream());
@@ -126,7 +126,7 @@ final class Programs {
         };
     }
 
-    /** Reads a stream to its end while others look at it. */
+    /** Drains a stream in the background, while other threads inspect the partial output. */
     private static final class Collected {
         private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         private final Thread reader;

@@ -14,8 +14,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Hands bytes on between clients and a server, and sees when a watch has begun: the server has answered a request that
- * contains {@code wait=true}. Nothing else tells that of every server.
+ * A TCP proxy that detects when a watch has started, that is, when the server responds to a request with {@code
+ * wait=true}. No other signal works for every server.
  */
 public final class Relay implements AutoCloseable {
 
@@ -93,7 +93,7 @@ public final class Relay implements AutoCloseable {
                             }
                         }));
             } catch (IOException e) {
-                // No server yet, or no more.
+                // The server has not started yet, or has stopped.
             }
         }
     }
@@ -109,7 +109,7 @@ public final class Relay implements AutoCloseable {
                 out.write(buffer, 0, count);
             }
         } catch (IOException e) {
-            // One of the two has left.
+            // The client or the server has disconnected.
         } finally {
             open.remove(from);
             open.remove(to);

@@ -9,12 +9,12 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A script as a person would type it: {@code [VARIABLE=value …] etcdctl WORD… [&] [# strictness]}, also behind {@code
- * printf 'text' |}; {@code wait} and {@code interrupt LINES} end what was begun with {@code &}. Words may stand in
- * single quotes. A line that begins with {@code #} is a comment. {@code $NAME} is filled in by who plays it.
+ * A shell-like script. A command has the form {@code [VARIABLE=value …] etcdctl WORD… [&] [# strictness]}, optionally
+ * preceded by {@code printf 'text' |}. {@code wait} and {@code interrupt LINES} finish a command started with {@code
+ * &}. Words may be single-quoted, lines that start with {@code #} are comments, and the player substitutes {@code
+ * $NAME}.
  *
- * @param name the resource
- * @param steps its lines
+ * @param name the resource name
  */
 record Script(String name, List<Step> steps) {
 

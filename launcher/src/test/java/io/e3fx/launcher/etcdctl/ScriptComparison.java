@@ -6,30 +6,30 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Says where a played script differs from the one that it must equal. Stateless. */
+/** Compares the outcomes of a script with the reference outcomes. Stateless. */
 final class ScriptComparison {
 
-    /** Whose outcomes they are. */
+    /** The program that produced the outcomes. */
     enum Program {
         ETCDCTL,
         OURS
     }
 
-    /** The time that is left differs by when one looks. */
+    /** The remaining TTL depends on when it is read. */
     private static final Pattern TTL = Pattern.compile("(?:\\nTTL: |\"ttl\":|\"TTL\" : |remaining\\()([0-9]+)");
 
     private static final Pattern EXPIRATION = Pattern.compile("\"expiration\":\"[^\"]+\"");
 
-    /** On a busy machine a look may come late. */
+    /** A read may be delayed on a busy machine. */
     private static final int TTL_TOLERANCE_SECONDS = 10;
 
     private ScriptComparison() {}
 
     /**
-     * One text for each step that differs, which begins with the script's name and the step's line.
+     * Returns a description of each differing step, starting with the script's name and the line number.
      *
-     * @param expected of etcdctl against etcd, one for each step
-     * @param actual of the program, one for each step
+     * @param expected the outcome of each step with etcdctl on etcd
+     * @param actual the outcome of each step with the program under test
      */
     static List<String> differences(
             Script script, List<ProgramOutcome> expected, Program program, List<ProgramOutcome> actual) {
@@ -102,7 +102,7 @@ final class ScriptComparison {
                 .toList();
     }
 
-    /** Without empty lines and our advice, and without what etcdctl's prompt complains about when there is no terminal. */
+    /** Removes blank lines, e3fx's extra hints, and the warning that etcdctl's prompt prints without a terminal. */
     private static String withoutNoise(String err) {
         return err.lines()
                 .filter(line -> !line.isBlank())

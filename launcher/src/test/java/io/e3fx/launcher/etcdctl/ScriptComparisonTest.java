@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The comparison can fail, and says where. */
+/** Checks that the comparison detects differences and reports their location. */
 class ScriptComparisonTest {
 
     private static final Script SCRIPT = Script.parse("test.txt", """

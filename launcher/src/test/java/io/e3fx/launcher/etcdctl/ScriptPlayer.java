@@ -12,13 +12,13 @@ import java.util.Optional;
 /** Plays a script with one program against one server. Confined to one thread. */
 final class ScriptPlayer {
 
-    /** A command under way. */
+    /** A running command. */
     interface Running {
 
-        /** What it has printed so far. */
+        /** Returns the output so far. */
         String out();
 
-        /** As Ctrl+C does. */
+        /** Simulates Ctrl+C. */
         void interrupt() throws Exception;
 
         ProgramOutcome await() throws Exception;
@@ -39,7 +39,7 @@ final class ScriptPlayer {
         this.server = server;
     }
 
-    /** The outcome of each step, with names for what is this server's own. */
+    /** Returns the outcome of each step, with server-specific values replaced by their variable names. */
     List<ProgramOutcome> play(Script script) throws Exception {
         List<ProgramOutcome> outcomes = new ArrayList<>();
         try {

@@ -26,16 +26,20 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * A cluster of one or three members, each behind a relay, whose URL it advertises. What is its own has names: {@code
- * ENDPOINT}, {@code ADDRESS}, which is its host and port, {@code PEER} and {@code ID} of its first member, the same with 2 and 3 of the others, {@code ADDED}, the ID
- * of the member that was added last, {@code LEASE}, that of the lease that was granted last, and {@code NOBODY}, where nobody listens.
+ * A cluster of one or three members, each of which advertises the URL of a relay. Scripts can use these variables:
+ * <ul>
+ * <li>{@code ENDPOINT}, {@code ADDRESS} (host and port), {@code PEER} and {@code ID}: the first member; the suffixes 2
+ *     and 3 select the others
+ * <li>{@code ADDED}: the ID of the most recently added member
+ * <li>{@code LEASE}: the ID of the most recently granted lease
+ * <li>{@code NOBODY}: an unreachable endpoint
+ * </ul>
  */
 final class Server implements AutoCloseable {
 
-    /** How members and clients talk. */
     enum Security {
         PLAIN("http"),
-        /** Over TLS, and clients show a certificate. */
+        /** TLS with client certificates. */
         TLS("https");
 
         private final String scheme;
@@ -104,17 +108,17 @@ final class Server implements AutoCloseable {
         client = new V2Client(Endpoint.parseList(endpoints()), options);
     }
 
-    /** The real one; it is ready. */
+    /** Starts an etcd cluster and waits until it is ready. */
     static Server etcd(Path folder, int size, Security security) throws Exception {
         return ready(new Server(List.of("etcd", "--enable-v2=true"), folder, size, security));
     }
 
-    /** Ours; it is ready. */
+    /** Starts an e3fx cluster and waits until it is ready. */
     static Server e3fx(Path folder, int size, Security security) throws Exception {
         return ready(new Server(NodeRuntime.find().command(List.of(), List.of()), folder, size, security));
     }
 
-    /** The variables that etcdctl needs to find the members and to be let in. */
+    /** Returns the environment variables that etcdctl needs to connect and authenticate. */
     Map<String, String> environment() {
         return environment;
     }
@@ -126,17 +130,17 @@ final class Server implements AutoCloseable {
                 .collect(Collectors.joining(","));
     }
 
-    /** What is this server's own, by the name that scripts have for it. */
+    /** Returns the values of the script variables for this cluster. */
     Map<String, String> names() {
         return names;
     }
 
-    /** Waits until all members that are up list the same members, and learns the ID of one that was added. */
+    /** Waits until all running members agree on the member list, and records the ID of any added member. */
     void settle() throws Exception {
         ClusterFixture.await("the same members everywhere", ClusterFixture.PATIENCE, this::isSettled);
     }
 
-    /** Learns the ID of a lease that was granted. */
+    /** Records the ID of a granted lease, if the output contains one. */
     void learnLease(String output) {
         Matcher granted = GRANTED.matcher(output);
         if (granted.lookingAt()) {
@@ -160,7 +164,7 @@ final class Server implements AutoCloseable {
         return client.exists(Key.ROOT).etcdIndex().orElseThrow();
     }
 
-    /** Ends a member without warning: {@code 2} or {@code 3}. */
+    /** Kills member {@code 2} or {@code 3}. */
     void kill(String suffix) throws Exception {
         Running member = members.get(suffix);
         if (member == null) {
@@ -201,7 +205,7 @@ final class Server implements AutoCloseable {
         return up;
     }
 
-    /** Waits until a member can be added: that is refused while the members are not connected for 5 s. */
+    /** Waits until a member can be added, which requires that all members have been connected for 5 s. */
     void awaitChangesAreTaken() throws Exception {
         ClusterFixture.await("changes of members are taken", ClusterFixture.PATIENCE, this::isChangeTaken);
     }
@@ -241,7 +245,10 @@ final class Server implements AutoCloseable {
         }
     }
 
-    /** Whether there is a leader, all members have published, and the cluster's version, the last change of the founding. */
+    /**
+     * Returns whether bootstrap is complete: there is a leader, all members have published, and the cluster version is
+     * set.
+     */
     private boolean isReady() throws InterruptedException {
         try {
             Collection<Member> known = client.members().value();

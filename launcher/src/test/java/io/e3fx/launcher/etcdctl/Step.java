@@ -6,32 +6,31 @@ import java.util.Map;
 /** One line of a script. Immutable. */
 sealed interface Step {
 
-    /** Counted from 1. */
+    /** Returns the one-based line number. */
     int line();
 
-    /** As it stands in the script. */
+    /** Returns the line as written in the script. */
     String text();
 
-    /** How much of its output counts. */
     Strictness strictness();
 
-    /** How much of a command's output counts. */
+    /** How much of a command's output is compared. */
     enum Strictness {
-        /** All of it. */
+        /** All output must match. */
         EXACT,
-        /** Of standard error only whether there is any. */
+        /** Standard error is compared only for being empty or not. */
         SOME_ERROR,
-        /** Of our program the exit status, and that it said something; our help has its own words. */
+        /** e3fx must exit with the same status and print something; its help text differs from etcdctl's. */
         USAGE
     }
 
     /**
      * A command.
      *
-     * @param words the arguments behind {@code etcdctl}
-     * @param environment variables written before it
+     * @param words the arguments after {@code etcdctl}
+     * @param environment the variable assignments before the command
      * @param input standard input
-     * @param isBackground whether it goes on while the next steps are done
+     * @param isBackground whether the command keeps running during the following steps
      */
     record Run(
             int line,
@@ -43,13 +42,9 @@ sealed interface Step {
             Strictness strictness)
             implements Step {}
 
-    /**
-     * Waits for the end of the command in the background.
-     */
+    /** Waits for the background command to exit. */
     record Wait(int line, String text, Strictness strictness) implements Step {}
 
-    /**
-     * Waits until the command in the background has printed so many lines, then interrupts it as Ctrl+C does.
-     */
+    /** Waits until the background command has printed the given number of lines, then simulates Ctrl+C. */
     record Interrupt(int line, String text, Strictness strictness, int lines) implements Step {}
 }

@@ -1,6 +1,6 @@
 /**
- * The real etcdctl and ours, against a real etcd and our members: the same scripts must give the same output and exit
- * statuses. The scripts are in the resources of the same name.
+ * Runs the same scripts with etcdctl and {@code e3fx ctl}, on etcd and on e3fx members. Output and exit statuses must
+ * match. The scripts are in the resource directory of the same name.
  */
 @NullMarked
 package io.e3fx.launcher.etcdctl;

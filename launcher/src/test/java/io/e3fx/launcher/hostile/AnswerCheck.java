@@ -11,16 +11,16 @@ import java.util.Map;
 import java.util.regex.Pattern;
 
 /**
- * What is wrong about all that a member sent on one connection. Immutable.
+ * The result of validating everything that a member sent on one connection. Immutable.
  *
- * @param answers those that are whole
- * @param findings empty when nothing is wrong
+ * @param answers the complete responses
+ * @param findings the problems found, if any
  */
 record AnswerCheck(List<Answer> answers, List<String> findings) {
-    /** The server may say that it does not know a request's version (505) or transfer encoding (501). */
+    /** The server may reject an unsupported HTTP version (505) or transfer encoding (501). */
     private static final List<Integer> ALLOWED_SERVER_ERRORS = List.of(501, 505);
 
-    /** What etcd answers, with 500, when it can't read the query of a list of users or roles. */
+    /** The body of etcd's 500 response to a user or role listing with a malformed query. */
     private static final String ADMINISTRATION_ERROR = "{\"message\":\"Internal Server Error\"}";
 
     private static final Pattern KEYS_ERROR =
@@ -81,7 +81,7 @@ record AnswerCheck(List<Answer> answers, List<String> findings) {
         };
     }
 
-    /** How many changes of keys the answers acknowledge. */
+    /** Returns the number of key changes that the responses acknowledge. */
     long changes(List<String> methods) {
         long changes = 0;
         for (int i = 0; i < answers.size(); i++) {
@@ -97,7 +97,7 @@ record AnswerCheck(List<Answer> answers, List<String> findings) {
         return new String(bytes, ISO_8859_1).startsWith(text);
     }
 
-    /** Each frame of HTTP/2 begins with its length in three bytes and six more. */
+    /** Each HTTP/2 frame has a nine-byte header, whose first three bytes are the payload length. */
     private static boolean isOfFrames(byte[] bytes) {
         ByteBuffer left = ByteBuffer.wrap(bytes);
         while (left.remaining() >= 9) {

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The fuzz is worth no more than what it notices. */
+/** Tests the fuzzer's response checks, without which it would find nothing. */
 class AnswerCheckTest {
     private static final String JSON = "Content-Type: application/json\r\n";
     private static final String TEXT = "Content-Type: text/plain; charset=utf-8\r\n";

@@ -24,8 +24,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Pages of the internet that use their reader's browser against a member on the reader's own machine: forged requests
- * (CVE-2018-1098) and DNS rebinding (CVE-2018-1099), as browsers send them, on all that a member serves.
+ * Tests the defences against web pages that attack a local member through the user's browser: cross-site request
+ * forgery (CVE-2018-1098) and DNS rebinding (CVE-2018-1099). Sends browser-like requests to every route.
  */
 @Tag("long")
 @Timeout(180)
@@ -246,7 +246,7 @@ class ForeignPagesIT {
         assertNothingIsWritten(member);
     }
 
-    /** Neither carried out nor readable for a page, whatever it may read. */
+    /** Asserts that the request is not executed, and that a page could not read the response. */
     private static void assertRefused(MemberProcesses member, Sent sent, String host, int status) throws Exception {
         Answer answer = answer(member, sent, host);
         assertThat(answer.status()).as("%s with %s", sent, host).isEqualTo(status);
@@ -295,7 +295,7 @@ class ForeignPagesIT {
         return "127.0.0.1:" + port(member);
     }
 
-    /** The one answer to one request on a connection of its own. */
+    /** Sends one request on a new connection and returns its only response. */
     private static Answer answer(MemberProcesses member, Sent sent, String host) throws Exception {
         String length =
                 sent.body().isEmpty() ? "" : "Content-Length: " + sent.body().length() + "\r\n";

@@ -32,8 +32,8 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A member with its usual heap stands whatever comes over the network. {@code -Pfuzz} sends a hundred thousand requests,
- * {@code -De3fx.fuzz.requests} and {@code -De3fx.fuzz.seed} change the number and the seed.
+ * A member with the default heap must survive arbitrary network input. {@code -Pfuzz} sends 100,000 requests; {@code
+ * -De3fx.fuzz.requests} and {@code -De3fx.fuzz.seed} set the count and the seed.
  */
 @Timeout(3600)
 @EnabledOnOs(value = OS.LINUX, disabledReason = "looks at the process in /proc")
@@ -41,19 +41,21 @@ class FuzzIT {
     private static final long REQUESTS = Long.getLong("e3fx.fuzz.requests", 4_000);
     private static final long SEED = Long.getLong("e3fx.fuzz.seed", 1);
 
-    /** So many are sent before the member's state is looked at for the first time: it has all of its threads and caches then. */
+    /**
+     * The number of requests before the baseline is measured, so that the member has created its threads and caches.
+     */
     private static final long WARM_UP = 1_000;
 
-    /** What a member may hold more after the run: the keys and the history of events, at most of some 50 kB each. */
+    /** The allowed heap growth, for the keys and the event history, whose entries are at most about 50 kB each. */
     private static final long MORE_HEAP_KILOBYTES = 96 << 10;
 
-    /** The heap of 384 MiB, and as much again as the JVM, its threads and buffers take at most. */
+    /** 384 MiB of heap, plus at most the same amount for the JVM, threads and buffers. */
     private static final long MOST_RESIDENT_KILOBYTES = 768 << 10;
 
-    /** The pools of Jetty and the JVM may still have grown to their bounds. */
+    /** The thread pools of Jetty and the JVM may still grow to their limits. */
     private static final long MORE_THREADS = 12;
 
-    /** The client that looks whether the member is well has some connections; the log has one file more after a snapshot. */
+    /** Allows for the health check's connections, and for an additional log file after a snapshot. */
     private static final long MORE_DESCRIPTORS = 4;
 
     private static final int HALF_SENT = 2_000;

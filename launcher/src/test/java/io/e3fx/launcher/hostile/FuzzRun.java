@@ -11,7 +11,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Sends made-up requests to a member, each on a connection of its own, and keeps what it finds wrong. Thread-safe. */
+/** Sends generated requests to a member, each on a new connection, and collects the problems found. Thread-safe. */
 final class FuzzRun {
     private static final int AT_ONCE = 8;
     private static final int MOST_FINDINGS = 20;
@@ -28,7 +28,7 @@ final class FuzzRun {
         this.seed = seed;
     }
 
-    /** Sends so many requests more; ends early after many findings. */
+    /** Sends the given number of additional requests. Stops early if there are too many findings. */
     void run(long requests) throws InterruptedException {
         long end = next.get() + requests;
         CountDownLatch done = new CountDownLatch(AT_ONCE);
@@ -69,7 +69,7 @@ final class FuzzRun {
         changes.addAndGet(check.changes(request.methods()));
     }
 
-    /** What went wrong: the seed, the number of the request, what is wrong about its answer, and the request. */
+    /** Returns the findings, each with the seed, the request number, the problem and the request. */
     List<String> findings() {
         return List.copyOf(findings);
     }
@@ -79,7 +79,7 @@ final class FuzzRun {
         return changes.get();
     }
 
-    /** How many answers of each status there were to each kind of request. */
+    /** Returns the response counts by request kind and status. */
     Map<String, AtomicLong> statuses() {
         return statuses;
     }

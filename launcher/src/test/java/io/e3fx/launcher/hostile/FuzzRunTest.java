@@ -74,7 +74,7 @@ class FuzzRunTest {
             socket.getInputStream().readAllBytes();
             socket.getOutputStream().write(answer.getBytes(ISO_8859_1));
         } catch (IOException _) {
-            // a client that breaks off, or the end
+            // The client aborted, or the test has finished.
         }
     }
 }

@@ -8,32 +8,32 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * What is sent on one connection. Immutable.
+ * The data sent on one connection. Immutable.
  *
- * @param kind what was made of it, for whoever looks at a failure
- * @param pieces the bytes; between two of them is a short pause
- * @param methods of the requests in it, in their order; how often answers can come
- * @param contained what the answer must contain; empty when it may be anything
- * @param ending how the client leaves
+ * @param kind a label for failure reports
+ * @param pieces the bytes, sent with a short pause between pieces
+ * @param methods the method of each request, in order; also limits the number of responses
+ * @param contained text that the response must contain; empty to accept any response
+ * @param ending how the client closes the connection
  */
 record FuzzedRequest(String kind, List<byte[]> pieces, List<String> methods, String contained, Ending ending) {
-    /** With it a client of HTTP/2 begins. */
+    /** The HTTP/2 client connection preface. */
     static final String PREFACE = "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n";
 
     private static final int SHOWN = 1000;
     private static final Pattern WAITS = Pattern.compile("[?&]wait=(true|1|T|%74rue)");
 
-    /** Whether it may be a watch, whose answer ends when its client goes. */
+    /** Returns whether the request may be a watch, whose response ends only when the client disconnects. */
     boolean mayWait() {
         return WAITS.matcher(new String(bytes(), ISO_8859_1)).find();
     }
 
-    /** Whether some of it may be HTTP/1.0. */
+    /** Returns whether any request may be HTTP/1.0. */
     boolean mayBeOld() {
         return new String(bytes(), ISO_8859_1).contains("HTTP/1.0");
     }
 
-    /** Whether it begins as a client of HTTP/2 does. */
+    /** Returns whether the data starts with the HTTP/2 preface. */
     boolean isHttp2() {
         return new String(bytes(), ISO_8859_1).startsWith(PREFACE);
     }
@@ -44,7 +44,7 @@ record FuzzedRequest(String kind, List<byte[]> pieces, List<String> methods, Str
         return all.toByteArray();
     }
 
-    /** Printable, shortened. */
+    /** Returns a truncated, printable form. */
     @Override
     public String toString() {
         return kind + " (" + ending + ", " + pieces.size() + " pieces) " + readable(bytes());

@@ -10,12 +10,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * What a member's process holds, looked at from outside (Linux).
+ * The resource usage of a member's process, measured externally. Linux only.
  *
- * @param heapKilobytes after a garbage collection
- * @param residentKilobytes all of its memory that is not swapped out
- * @param threads all of them
- * @param descriptors open files and connections
+ * @param heapKilobytes the used heap after a garbage collection
+ * @param residentKilobytes the resident set size
+ * @param descriptors the number of open files and connections
  */
 record MemberResources(long heapKilobytes, long residentKilobytes, long threads, long descriptors) {
     private static final Pattern USED = Pattern.compile("used (\\d+)K");

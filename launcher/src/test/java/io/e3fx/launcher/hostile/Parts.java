@@ -2,7 +2,7 @@ package io.e3fx.launcher.hostile;
 
 import java.util.SplittableRandom;
 
-/** Makes up the parts of requests. Each character up to 255 is a byte. Confined to one thread. */
+/** Generates random parts of requests. Each character up to 255 represents one byte. Confined to one thread. */
 final class Parts {
     private static final String[] METHODS = {"GET", "HEAD", "PUT", "POST", "DELETE"};
 
@@ -16,7 +16,6 @@ final class Parts {
         return choices[random.nextInt(choices.length)];
     }
 
-    /** Bytes of any value. */
     String anyBytes(int mostBytes) {
         StringBuilder bytes = new StringBuilder();
         for (int i = random.nextInt(mostBytes + 1); i > 0; i--) {
@@ -31,7 +30,7 @@ final class Parts {
                 : oneOf("OPTIONS", "PATCH", "TRACE", "CONNECT", "get", "PUTX", "M-SEARCH", "X".repeat(50));
     }
 
-    /** A target of whatever a method may do no harm to. */
+    /** Returns a request target on which the method is harmless. */
     String target(String method) {
         if (random.nextInt(6) > 0) {
             String path = "/v2/keys/fine" + path();
@@ -112,7 +111,7 @@ final class Parts {
                 "ttl",
                 "Value");
         String value = switch (name) {
-            // A key must not vanish by itself: the indexes are counted.
+            // Keys must not expire, because the test counts index changes.
             case "ttl" -> oneOf("", "1000000", "-1", "x", "99999999999999999999");
             case "prevIndex", "waitIndex" -> oneOf("", "0", "1", "7", "100000000", "x", "-1", "18446744073709551616");
             case "value", "prevValue" -> escaped(anyBytes(20));
@@ -176,12 +175,12 @@ final class Parts {
         };
     }
 
-    /** What cannot be unescaped. */
+    /** Returns an invalid percent-encoding. */
     String badEscape() {
         return oneOf("%", "%z", "%zz", "%1", "a%", "%%", "%\u00e4", "%0g", "%-1", "%+1", "a%2/b");
     }
 
-    /** A parameter that is refused. */
+    /** Returns a parameter that the server must reject. */
     String badParameter() {
         return oneOf(
                 "prevIndex=x",

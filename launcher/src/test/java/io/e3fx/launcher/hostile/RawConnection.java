@@ -10,28 +10,28 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 
-/** Sends bytes on a connection of their own. */
+/** Sends raw bytes on a new connection. */
 final class RawConnection {
     private static final Duration PAUSE = Duration.ofMillis(2);
 
-    /** No answer takes longer, and no connection stays open longer when its client has said that no more comes. */
+    /** The time limit for a response, and for the server to close a half-closed connection. */
     private static final Duration PATIENCE = Duration.ofSeconds(20);
 
     private RawConnection() {}
 
-    /** How a client leaves. */
+    /** How the client closes the connection. */
     enum Ending {
-        /** It says that no more comes, and reads to the end. */
+        /** Shuts down its output and reads until EOF. */
         HALF_CLOSED,
-        /** It breaks off, without reading. */
+        /** Resets the connection without reading. */
         RESET
     }
 
     /**
-     * All that the server sends until it closes.
+     * Returns everything that the server sends before it closes the connection.
      *
-     * @param pieces the bytes to send; between two of them is a short pause
-     * @throws IOException when there is no connection, or the server leaves it open
+     * @param pieces the bytes to send, with a short pause between pieces
+     * @throws IOException if connecting fails, or the server leaves the connection open
      */
     static byte[] exchange(URI base, List<byte[]> pieces, Ending ending) throws IOException {
         try (Socket socket = new Socket(base.getHost(), base.getPort())) {
@@ -58,7 +58,7 @@ final class RawConnection {
             }
             return true;
         } catch (IOException _) {
-            return false; // the server has answered and closed
+            return false; // the server has responded and closed the connection
         }
     }
 

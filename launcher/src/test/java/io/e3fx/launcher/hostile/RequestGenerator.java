@@ -10,12 +10,12 @@ import java.util.List;
 import java.util.SplittableRandom;
 
 /**
- * Makes requests up. Those that a server may carry out write below {@code /v2/keys/fine} at most; those that it must refuse, or
- * never gets whole, would write below {@code /v2/keys/{@value #FORBIDDEN}}. A number always gives the same request. Confined to
- * one thread.
+ * Generates requests deterministically from a seed and a number. Valid requests write only under {@code /v2/keys/fine}.
+ * Invalid or truncated ones would write under {@code /v2/keys/{@value #FORBIDDEN}} if the server executed them.
+ * Confined to one thread.
  */
 final class RequestGenerator {
-    /** Where nothing may ever be written. */
+    /** The directory that must never be written to. */
     static final String FORBIDDEN = "forbidden";
 
     private static final String CRLF = "\r\n";
@@ -31,7 +31,6 @@ final class RequestGenerator {
         parts = new Parts(random);
     }
 
-    /** The request with this number. */
     static FuzzedRequest request(long seed, long number) {
         RequestGenerator generator = new RequestGenerator(seed * 1_000_003 + number);
         return switch (generator.random.nextInt(10)) {
@@ -41,14 +40,14 @@ final class RequestGenerator {
         };
     }
 
-    /** Shows that nobody gets what is another's. */
+    /** Returns a request with a unique response, to detect responses that go to the wrong client. */
     private static FuzzedRequest plain(long number) {
         String request = "GET /v2/keys/none-" + number + " HTTP/1.1\r\nHost: x\r\n\r\n";
         String cause = "\"cause\":\"/none-" + number + "\"";
         return new FuzzedRequest("plain", List.of(bytes(request)), List.of("GET"), cause, Ending.HALF_CLOSED);
     }
 
-    // ---- what is HTTP
+    // ---- valid HTTP
 
     private FuzzedRequest wellFormed() {
         int count = random.nextInt(8) == 0 ? 2 + random.nextInt(6) : 1;
@@ -62,7 +61,7 @@ final class RequestGenerator {
         return new FuzzedRequest("well-formed", pieces(all.toString()), methods, "", Ending.HALF_CLOSED);
     }
 
-    /** Only the last request on a connection may end it: what is sent behind it would break its answer. */
+    /** Only the last request may close the connection, because data sent after it could truncate its response. */
     private String request(String method, boolean isLast) {
         StringBuilder request = new StringBuilder();
         String version = isLast && random.nextInt(20) == 0 ? "HTTP/1.0" : "HTTP/1.1";
@@ -112,7 +111,7 @@ final class RequestGenerator {
         return chunks.append("0\r\n").append(trailer).append(CRLF).toString();
     }
 
-    // ---- what is not, or is refused, or breaks off
+    // ---- malformed, rejected or truncated requests
 
     private FuzzedRequest malformed() {
         return switch (random.nextInt(12)) {
@@ -293,7 +292,7 @@ final class RequestGenerator {
         };
     }
 
-    /** More than is taken: rarely, for it is a lot to send. */
+    /** Returns a request that exceeds a size limit. Used rarely, because it is slow to send. */
     private FuzzedRequest tooMuch() {
         if (random.nextInt(200) > 0) {
             return raw(
@@ -319,7 +318,7 @@ final class RequestGenerator {
         return of("too much in chunks", List.of(bytes(chunked)), Ending.HALF_CLOSED);
     }
 
-    /** Each character up to 255 is a byte. */
+    /** Each character up to 255 represents one byte. */
     private List<byte[]> pieces(String request) {
         byte[] all = bytes(request);
         if (all.length < 2 || random.nextInt(5) > 0) {

@@ -12,7 +12,7 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Reads all that a server sent on a connection, and accepts nothing that is not HTTP/1.1 to the letter. Confined to one thread. */
+/** A strict HTTP/1.1 parser for everything that a server sent on one connection. Confined to one thread. */
 final class StrictAnswers {
     private static final Pattern STATUS_LINE = Pattern.compile("HTTP/1\\.[01] ([1-5]\\d\\d) [ -~]*");
     private static final Pattern HEADER =
@@ -23,7 +23,7 @@ final class StrictAnswers {
     private final boolean endsWithConnection;
     private int at;
 
-    /** One answer; header names are in lower case. */
+    /** A response, with header names in lower case. */
     record Answer(int status, Map<String, String> headers, byte[] body) {
         String text() {
             return new String(body, ISO_8859_1);
@@ -31,19 +31,19 @@ final class StrictAnswers {
     }
 
     /**
-     * All that came on a connection.
+     * Everything received on a connection.
      *
-     * @param answers those that are whole
-     * @param isBrokenOff whether one more begins
+     * @param answers the complete responses
+     * @param isBrokenOff whether a truncated response follows them
      */
     record All(List<Answer> answers, boolean isBrokenOff) {}
 
-    /** The bytes end too early. */
+    /** The input ends in the middle of a response. */
     private static final class BrokenOffException extends Exception {
         private static final long serialVersionUID = 1;
     }
 
-    /** What the server sent is no HTTP. */
+    /** The server's output is not valid HTTP. */
     static final class NotHttpException extends Exception {
         private static final long serialVersionUID = 1;
 
@@ -58,10 +58,10 @@ final class StrictAnswers {
     }
 
     /**
-     * Reads the final answers; interim ones are passed over.
+     * Parses the final responses, skipping interim (1xx) ones.
      *
-     * @param methods of the requests, in their order
-     * @param endsWithConnection whether a body may end with the connection alone: the client speaks HTTP/1.0
+     * @param methods the method of each request, in order
+     * @param endsWithConnection whether a body may be delimited by closing the connection, as for an HTTP/1.0 client
      */
     static All read(byte[] bytes, List<String> methods, boolean endsWithConnection) throws NotHttpException {
         StrictAnswers reader = new StrictAnswers(bytes, endsWithConnection);

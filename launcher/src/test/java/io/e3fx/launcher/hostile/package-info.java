@@ -1,4 +1,4 @@
-/** Sends real members what whoever means no good would send: requests that a generator makes up, and those of foreign web pages. */
+/** Tests real members with hostile input: fuzzed requests, and cross-site requests from web pages. */
 @NullMarked
 package io.e3fx.launcher.hostile;
 

@@ -57,7 +57,7 @@ final class Watcher {
         current = Optional.empty();
     }
 
-    /** The revision up to which it has received everything that was not compacted. */
+    /** The revision up to which this watcher has received all events that were not compacted. */
     synchronized long revision() {
         return next - 1;
     }

@@ -48,7 +48,7 @@ final class Workload implements AutoCloseable {
     private final AtomicLong acknowledgedPuts = new AtomicLong();
     private volatile boolean stopped;
 
-    /** Provides the log: no compaction passes it. */
+    /** Records the history's log. Compactions never go beyond this watcher's revision. */
     private final Watcher logWatcher;
 
     Workload(Recorder recorder, SplittableRandom random) {

@@ -18,10 +18,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The curl lines of the transcript, in its order, against three real processes. */
+/** Replays the transcript's curl commands in order against three real members. */
 @Timeout(300)
 class TranscriptIT {
-    /** The index that the transcript's first write got; ours differ from its indexes by a constant. */
+    /**
+     * The index of the transcript's first write. The actual indexes differ from the transcript's by a constant offset.
+     */
     private static final long FIRST_INDEX = 20;
 
     private static final Pattern INDEX = Pattern.compile("(modified|created)Index\":(\\d+)");
@@ -35,7 +37,7 @@ class TranscriptIT {
     @TempDir
     private Path temporary;
 
-    /** One line: who is asked for what, and what it answered then. */
+    /** A request in the transcript, with its target member and recorded response. */
     private record Line(int member, String method, String path, String form, String answer) {}
 
     private static final List<Line> LINES = List.of(
@@ -83,7 +85,7 @@ class TranscriptIT {
             assertThat(first).isEqualTo(shifted(LINES.getFirst().answer(), offset));
             for (Line line : LINES.subList(1, LINES.size())) {
                 String expected = shifted(line.answer(), offset);
-                // What one member has answered another may know a moment later.
+                // A member may apply a write shortly after another member has acknowledged it.
                 if (line.member() == READER) {
                     ClusterFixture.await(
                             line.path(),

@@ -26,8 +26,8 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A cluster with the transcript's own names and URLs: its members' answers must be the transcript's to the byte. The names are
- * made to mean three loopback addresses, each with its own port 2380.
+ * With the transcript's member names and URLs, the responses must match the transcript byte for byte. The names resolve
+ * to three loopback addresses, so that each member can use port 2380.
  */
 @Timeout(300)
 @EnabledOnOs(value = OS.LINUX, disabledReason = "needs several loopback addresses")
@@ -113,7 +113,7 @@ class TranscriptNamesIT {
         }
     }
 
-    /** A loopback network ({@code 127.x.y.}) on whose first three addresses nobody has port 2380. */
+    /** Returns a loopback prefix ({@code 127.x.y.}) whose first three addresses have port 2380 free. */
     private static String freeNetwork() {
         Random random = new Random();
         while (true) {

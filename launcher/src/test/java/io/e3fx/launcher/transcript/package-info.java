@@ -1,2 +1,2 @@
-/** The session that the product replaces, played against real members: docker-compose, etcdctl and curl. */
+/** Replays, against real members, the docker-compose, etcdctl and curl session that e3fx replaces. */
 package io.e3fx.launcher.transcript;

@@ -43,7 +43,7 @@ public final class AtomicFile implements Closeable {
         void writeTo(OutputStream out) throws IOException;
     }
 
-    /** Windows still rejects a rename after all retries. */
+    /** Thrown if Windows still rejects a rename after all retries. */
     public static final class BlockedException extends IOException {
         private static final long serialVersionUID = 1;
 
@@ -137,7 +137,7 @@ public final class AtomicFile implements Closeable {
         }
     }
 
-    /** Syncs a file, or the names in a directory. */
+    /** Syncs a file's content or a directory's entries to disk. */
     public static void force(Path path) throws IOException {
         // Windows cannot open a directory, but journals renames. It syncs only files that are open for writing.
         if (!IS_WINDOWS || !Files.isDirectory(path)) {

@@ -8,7 +8,6 @@ public final class Digests {
 
     private Digests() {}
 
-    /** A new SHA-256 digest. */
     public static MessageDigest sha256() {
         return required("SHA-256");
     }

@@ -7,17 +7,14 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 
-/** A file that a user named. */
+/** Reads files that the user specifies, with error messages suitable for display. */
 public final class UserFile {
     private UserFile() {}
 
     /**
-     * Reads a file.
+     * Reads a whole file of at most {@code maxBytes} bytes.
      *
-     * @param path the file
-     * @param maxBytes how many it may have
-     * @return all of its bytes
-     * @throws IOException with one line for the user, such as {@code open x.pem: no such file or directory}
+     * @throws IOException with a one-line message for the user, such as {@code open x.pem: no such file or directory}
      */
     public static byte[] read(Path path, int maxBytes) throws IOException {
         byte[] bytes;
@@ -32,7 +29,7 @@ public final class UserFile {
         return bytes;
     }
 
-    /** {@return the failure to open or read a file, with one line for the user} */
+    /** Wraps a failure to open or read a file in an exception with a one-line message for the user. */
     public static IOException failure(Path path, IOException e) {
         String line = switch (e) {
             case NoSuchFileException _ -> "open " + path + ": no such file or directory";

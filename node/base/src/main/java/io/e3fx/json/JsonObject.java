@@ -30,10 +30,9 @@ import tools.jackson.core.json.JsonFactory;
  */
 public record JsonObject(SequencedMap<String, Object> fields) {
 
-    /** Without a field. */
     public static final JsonObject EMPTY = new JsonObject(new LinkedHashMap<>());
 
-    /** The value {@code null}, for writing; a field that is read as null is left out. */
+    /** JSON {@code null}, for writing. Parsing omits fields whose value is null. */
     public static final Object NULL = Null.NULL;
 
     private static final int MAX_DEPTH = 500;
@@ -49,8 +48,8 @@ public record JsonObject(SequencedMap<String, Object> fields) {
     }
 
     /**
-     * The same with one more field. An empty optional is written as null, an enum constant as {@code lower-case}, and any
-     * other type that JSON lacks as its {@code toString}.
+     * Returns a copy with the given field set. An empty optional is written as null, an enum constant as {@code
+     * lower-case}, and any other type that JSON lacks as its {@code toString}.
      */
     public JsonObject with(String name, Object value) {
         SequencedMap<String, Object> more = new LinkedHashMap<>(fields);
@@ -70,31 +69,31 @@ public record JsonObject(SequencedMap<String, Object> fields) {
         };
     }
 
-    /** The same with the fields of another object. */
+    /** Returns a copy with the fields of {@code other} added. */
     public JsonObject and(JsonObject other) {
         SequencedMap<String, Object> more = new LinkedHashMap<>(fields);
         more.putAll(other.fields);
         return new JsonObject(more);
     }
 
-    /** The same without the fields that are null. */
+    /** Returns a copy without the null fields. */
     public JsonObject withoutNulls() {
         SequencedMap<String, Object> rest = new LinkedHashMap<>(fields);
         rest.values().removeIf(Null.class::isInstance);
         return new JsonObject(rest);
     }
 
-    /** An optional field. */
+    /** Returns the value of an optional field. */
     public <T> Optional<T> get(String name, Class<T> type) {
         return Optional.ofNullable(fields.get(name)).map(value -> cast(name, value, type));
     }
 
-    /** A field that must exist. */
+    /** Returns the value of a required field. */
     public <T> T require(String name, Class<T> type) {
         return get(name, type).orElseThrow(() -> new IllegalArgumentException("missing field '" + name + "'"));
     }
 
-    /** The elements of an array; none if it is missing. */
+    /** Returns the elements of an array field, or an empty list if the field is missing. */
     public <T> List<T> list(String name, Class<T> type) {
         List<?> list = cast(name, fields.getOrDefault(name, List.of()), List.class);
         return list.stream().map(element -> cast(name, element, type)).toList();
@@ -108,24 +107,24 @@ public record JsonObject(SequencedMap<String, Object> fields) {
         return type.cast(widened);
     }
 
-    /** A string; empty when it is not there. */
+    /** Returns a string field, or an empty string if the field is missing. */
     public String text(String name) {
         return fields.get(name) instanceof String text ? text : "";
     }
 
     /**
-     * Bytes; none when they are not there.
+     * Decodes a base64 field; returns an empty array if the field is missing.
      *
-     * @throws IllegalArgumentException when they are no Base64
+     * @throws IllegalArgumentException if the value is not valid base64
      */
     public byte[] bytes(String name) {
         return Base64.getDecoder().decode(text(name));
     }
 
     /**
-     * A number, of which an unsigned one may look negative; 0 when it is not there.
+     * Returns a numeric field, or 0 if the field is missing. Large unsigned values are returned as negative numbers.
      *
-     * @throws NumberFormatException when it is none
+     * @throws NumberFormatException if the value is a non-numeric string
      */
     public long number(String name) {
         return switch (fields.get(name)) {
@@ -135,22 +134,22 @@ public record JsonObject(SequencedMap<String, Object> fields) {
         };
     }
 
-    /** Whether it is there and true. */
+    /** Returns whether the field is present and true. */
     public boolean is(String name) {
         return Boolean.TRUE.equals(fields.get(name));
     }
 
-    /** An object; empty when it is not there. */
+    /** Returns an object field, or an empty object if the field is missing. */
     public JsonObject object(String name) {
         return fields.get(name) instanceof JsonObject object ? object : EMPTY;
     }
 
-    /** The objects in a list. */
+    /** Returns the objects in an array field. */
     public List<JsonObject> objects(String name) {
         return elements(name, JsonObject.class);
     }
 
-    /** The strings in a list. */
+    /** Returns the strings in an array field. */
     public List<String> texts(String name) {
         return elements(name, String.class);
     }
@@ -162,9 +161,9 @@ public record JsonObject(SequencedMap<String, Object> fields) {
     }
 
     /**
-     * Reads a document.
+     * Parses a JSON document.
      *
-     * @throws IOException when it is no object
+     * @throws IOException if the text is not a single JSON object
      */
     public static JsonObject parse(String text) throws IOException {
         try (JsonParser parser = FACTORY.createParser(ObjectReadContext.empty(), text)) {
@@ -218,13 +217,12 @@ public record JsonObject(SequencedMap<String, Object> fields) {
         };
     }
 
-    /** The JSON, with the escapes that Go writes. */
+    /** Returns the JSON text, escaped as in Go. */
     @Override
     public String toString() {
         return JsonStyle.GO.write(this);
     }
 
-    /** The bytes of a text. */
     public static byte[] utf8(String text) {
         return text.getBytes(StandardCharsets.UTF_8);
     }

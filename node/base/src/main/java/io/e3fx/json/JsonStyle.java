@@ -11,11 +11,11 @@ import tools.jackson.core.util.JsonpCharacterEscapes;
 
 /** Writes a {@link JsonObject} or one of its values on one line. The styles differ in which characters they escape. */
 public enum JsonStyle {
-    /** Only what JSON requires. */
+    /** Escapes only the characters that JSON requires. */
     PLAIN,
-    /** Also everything outside ASCII. */
+    /** Also escapes all non-ASCII characters. */
     ASCII,
-    /** The same as Go's {@code json.Marshal}. */
+    /** Escapes the same characters as Go's {@code json.Marshal}. */
     GO;
 
     private static final JsonFactory PLAIN_FACTORY = new JsonFactory();

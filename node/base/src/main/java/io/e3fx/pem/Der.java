@@ -15,25 +15,25 @@ public final class Der {
 
     private static final byte[] VERSION_0 = {INTEGER, 1, 0};
 
-    /** 1.2.840.113549.1.1.1, with its parameters: null. */
+    /** OID 1.2.840.113549.1.1.1, followed by NULL parameters. */
     private static final byte[] RSA = {
         OBJECT_ID, 9, 0x2a, (byte) 0x86, 0x48, (byte) 0x86, (byte) 0xf7, 0x0d, 1, 1, 1, 5, 0
     };
 
-    /** 1.2.840.10045.2.1; its parameters are the curve. */
+    /** OID 1.2.840.10045.2.1, which takes the curve as its parameter. */
     private static final byte[] EC = {OBJECT_ID, 7, 0x2a, (byte) 0x86, 0x48, (byte) 0xce, 0x3d, 2, 1};
 
     private Der() {}
 
-    /** An RSA key in PKCS #1. */
+    /** Converts a PKCS #1 RSA key to PKCS #8. */
     static byte[] ofRsa(byte[] pkcs1) {
         return pkcs8(RSA, pkcs1);
     }
 
     /**
-     * An EC key in SEC 1.
+     * Converts a SEC 1 EC key to PKCS #8.
      *
-     * @throws IllegalArgumentException when it isn't one, or doesn't say its curve
+     * @throws IllegalArgumentException if the key is malformed or does not specify its curve
      */
     static byte[] ofEc(byte[] sec1) {
         try {
@@ -50,7 +50,7 @@ public final class Der {
         return element(SEQUENCE, joined(VERSION_0, element(SEQUENCE, algorithm), element(OCTETS, key)));
     }
 
-    /** One DER element. */
+    /** Encodes a DER element. */
     public static byte[] element(int tag, byte[] content) {
         var head = new ByteArrayOutputStream();
         head.write(tag);
@@ -65,7 +65,6 @@ public final class Der {
         return joined(head.toByteArray(), content);
     }
 
-    /** {@return the concatenation} */
     public static byte[] joined(byte[]... parts) {
         var all = new ByteArrayOutputStream();
         for (byte[] part : parts) {

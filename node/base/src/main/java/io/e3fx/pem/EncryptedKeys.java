@@ -13,17 +13,17 @@ import javax.crypto.spec.IvParameterSpec;
 import javax.crypto.spec.PBEKeySpec;
 import javax.crypto.spec.SecretKeySpec;
 
-/** Private keys that a password opens, in both forms that OpenSSL writes. Stateless. */
+/** Decrypts password-protected private keys in both formats that OpenSSL writes. Stateless. */
 final class EncryptedKeys {
 
     private static final int SALT_BYTES = 8;
 
     private EncryptedKeys() {}
 
-    /** Opens a key in PKCS #8; what comes out is PKCS #8, too. */
+    /** Decrypts an encrypted PKCS #8 key and returns it as plain PKCS #8. */
     static byte[] pkcs8(byte[] der, String password) throws IOException, GeneralSecurityException {
         EncryptedPrivateKeyInfo info = new EncryptedPrivateKeyInfo(der);
-        // PBES2 names its algorithms in the parameters alone.
+        // PBES2 names its algorithms only in the parameters.
         String name = info.getAlgName().startsWith("PBEWith")
                 ? info.getAlgName()
                 : info.getAlgParameters().toString();
@@ -34,9 +34,10 @@ final class EncryptedKeys {
     }
 
     /**
-     * Opens a key of the older form (RFC 1421), whose header names the cipher.
+     * Decrypts a key in the legacy format (RFC 1421), whose header names the cipher.
      *
-     * @param info what the header {@code DEK-Info} says, such as {@code AES-256-CBC,} and 16 bytes in hexadecimal
+     * @param info the value of the {@code DEK-Info} header, such as {@code AES-256-CBC,} followed by a 16-byte IV in
+     *     hexadecimal
      */
     static byte[] older(byte[] encrypted, String info, String password) throws GeneralSecurityException {
         String[] parts = info.split(",", 2);

@@ -30,7 +30,7 @@ import javax.crypto.BadPaddingException;
 
 /** Reads certificates and keys in PEM (RFC 7468). Error messages are etcd's where it has one. */
 public final class Pem {
-    /** Far above any bundle of authorities. */
+    /** Far larger than any CA bundle. */
     public static final int MAX_BYTES = 16 * 1024 * 1024;
 
     private static final String CERTIFICATE = "CERTIFICATE";
@@ -43,7 +43,10 @@ public final class Pem {
 
     private Pem() {}
 
-    /** The prefix is the text before BEGIN on its line; the cipher is that of an encrypted PKCS #1 or SEC 1 key. */
+    /**
+     * A PEM block. {@code prefix} is the text before BEGIN on the same line; {@code cipher} is present for an encrypted
+     * PKCS #1 or SEC 1 key.
+     */
     private record Block(String prefix, String label, Optional<String> cipher, String base64) {}
 
     /** {@return whether a file has any PEM block} */
@@ -59,9 +62,8 @@ public final class Pem {
     /**
      * Reads all certificates in a file.
      *
-     * @param path the file
-     * @return at least one, in the file's order
-     * @throws IOException with one line for the user
+     * @return at least one certificate, in file order
+     * @throws IOException with a one-line message for the user
      */
     public static List<X509Certificate> certificates(Path path) throws IOException {
         List<Block> blocks = blocks(path);
@@ -88,7 +90,7 @@ public final class Pem {
     /**
      * Reads the first private key in a file.
      *
-     * @throws IOException with one line for the user
+     * @throws IOException with a one-line message for the user
      */
     public static PrivateKey privateKey(Path path) throws IOException {
         return privateKey(path, "", "store it unencrypted");
@@ -125,7 +127,7 @@ public final class Pem {
     /**
      * Reads the first public key in a file, or else the key of its first certificate.
      *
-     * @throws IOException with one line for the user
+     * @throws IOException with a one-line message for the user
      */
     public static PublicKey publicKey(Path path) throws IOException {
         for (Block block : blocks(path)) {
@@ -143,13 +145,13 @@ public final class Pem {
         K decode(KeyFactory factory) throws InvalidKeySpecException;
     }
 
-    /** Tries each algorithm. */
+    /** Decodes a key with the first algorithm that accepts it. */
     private static <K extends Key> Optional<K> decoded(KeyDecoder<K> decoder) {
         for (String algorithm : KEY_ALGORITHMS) {
             try {
                 return Optional.of(decoder.decode(KeyFactory.getInstance(algorithm)));
             } catch (InvalidKeySpecException _) {
-                // Of another algorithm, or of none.
+                // Try the next algorithm.
             } catch (NoSuchAlgorithmException e) {
                 throw new IllegalStateException(e);
             }
@@ -217,8 +219,8 @@ public final class Pem {
         if (blocks.isEmpty() && begin.find()) {
             throw wrong(path, "tls: PEM block " + begin.group(1) + " has no END line");
         }
-        // A certificate that was commented out must not be trusted. Other text may precede blocks only if none starts a
-        // line.
+        // A commented-out certificate must not be trusted. Blocks preceded by other text on their line are accepted
+        // only if no block starts at the beginning of a line.
         List<Block> regular = blocks.stream()
                 .filter(found -> found.prefix().matches("\\P{Graph}*"))
                 .toList();

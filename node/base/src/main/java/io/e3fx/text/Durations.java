@@ -41,7 +41,7 @@ public final class Durations {
         };
     }
 
-    /** As Go prints it, such as {@code 1h2m0.5s}, {@code 1.5ms} or {@code 0s}; not negative. */
+    /** Formats a non-negative duration as Go does, such as {@code 1h2m0.5s}, {@code 1.5ms} or {@code 0s}. */
     public static String format(Duration duration) {
         long nanos = duration.toNanos();
         if (nanos < 1_000) {
@@ -66,7 +66,7 @@ public final class Durations {
         return BigDecimal.valueOf(unscaled, scale).stripTrailingZeros().toPlainString();
     }
 
-    /** {@code 58 s}, {@code 4 min 12 s}, {@code 3 h 20 min}, {@code 2 d 4 h}. */
+    /** Formats a duration for display: {@code 58 s}, {@code 4 min 12 s}, {@code 3 h 20 min}, {@code 2 d 4 h}. */
     public static String text(Duration duration) {
         long seconds = Math.max(0, duration.toSeconds());
         if (seconds < 60) {

@@ -18,7 +18,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** String literals and times as Go's libraries, and so etcd and etcdctl, write and read them. */
+/** String literals and timestamps in Go's formats, which etcd and etcdctl use. */
 public final class GoFormat {
 
     /** A regular expression for a literal; its group is the part between the quotes. */
@@ -37,7 +37,7 @@ public final class GoFormat {
 
     private GoFormat() {}
 
-    /** As {@code strconv.Quote}. */
+    /** Quotes text as Go's {@code strconv.Quote} does. */
     public static String quoted(String text) {
         return quoted(text.getBytes(StandardCharsets.UTF_8));
     }
@@ -48,7 +48,7 @@ public final class GoFormat {
                 bytes, text -> text.codePoints().mapToObj(GoFormat::escaped).collect(Collectors.joining()));
     }
 
-    /** A literal in which {@code escape} writes each run of valid UTF-8. */
+    /** Quotes bytes, applying {@code escape} to each run of valid UTF-8. */
     public static String quoted(byte[] bytes, UnaryOperator<String> escape) {
         StringBuilder out = new StringBuilder("\"");
         CharsetDecoder decoder = StandardCharsets.UTF_8.newDecoder();
@@ -89,12 +89,12 @@ public final class GoFormat {
         return "\\x" + HexFormat.of().toHexDigits(b);
     }
 
-    /** Each byte as {@code \x2f}. */
+    /** Escapes every byte in the form {@code \x2f}. */
     public static String hexadecimal(byte[] bytes) {
         return HexFormat.of().withPrefix("\\x").formatHex(bytes);
     }
 
-    /** The bytes of what stands between double quotes. */
+    /** Unescapes the content of a string literal, given without its quotes. */
     public static byte[] unquoted(String text) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         Matcher escape = ESCAPE.matcher(text);

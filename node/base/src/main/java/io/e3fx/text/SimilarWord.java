@@ -7,25 +7,22 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
-/**
- * Finds the name that a mistyped word probably stands for: one that begins with the word, or differs from it by a slip of the
- * pen.
- */
+/** Suggests the intended name for a mistyped word, by prefix or by edit distance. */
 public final class SimilarWord {
-    /** Fewer letters begin too many names. */
+    /** A shorter prefix would match too many names. */
     private static final int SHORTEST_START = 3;
 
-    /** More changes make another word; in a short one fewer. */
+    /** The largest edit distance that counts as a typo. The limit is lower for short words. */
     private static final int MOST_CHANGES = 2;
 
-    /** No name is as long; to compare them would only take time. */
+    /** No name is this long, so longer words are not worth comparing. */
     private static final int MAX_LENGTH = 100;
 
     private SimilarWord() {}
 
     /**
-     * The name nearest to a word: of those that begin with it, else of all that are near, the one that takes the fewest changes, the
-     * first in the alphabet of several. Case doesn't count, {@code _} is a dash.
+     * Returns the closest name. Prefers names that start with the word, then the smallest edit distance, then
+     * alphabetical order. Ignores case and treats {@code _} as a dash.
      */
     public static Optional<String> to(String word, Collection<String> names) {
         if (word.length() > MAX_LENGTH) {
@@ -43,8 +40,9 @@ public final class SimilarWord {
     }
 
     /**
-     * The end of a message about an unknown word: the name that was probably meant, as it is written there; empty when none
-     * is near.
+     * Returns a "did you mean" suffix for an error message, or an empty string if no name is close.
+     *
+     * @param written formats the suggested name
      */
     public static String hint(String word, Collection<String> names, UnaryOperator<String> written) {
         return to(word, names)
@@ -56,7 +54,7 @@ public final class SimilarWord {
         return word.toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
-    /** How many characters have to be put in, taken out or replaced to make one of the other. */
+    /** Returns the Levenshtein distance. */
     private static int changes(String one, String other) {
         int[] before = new int[other.length() + 1];
         for (int j = 0; j <= other.length(); j++) {

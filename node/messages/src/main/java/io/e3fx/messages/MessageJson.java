@@ -11,13 +11,16 @@ import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.ObjectWriteContext;
 import tools.jackson.core.json.JsonFactory;
 
-/** Messages as JSON in the form of etcd's gateway: what is zero or empty left out, 64-bit numbers as texts, bytes in base64. */
+/**
+ * Writes messages in the JSON format of etcd's gateway: default values are omitted, 64-bit numbers are strings, and
+ * bytes are base64.
+ */
 public final class MessageJson {
     private static final JsonFactory FACTORY = new JsonFactory();
 
     private MessageJson() {}
 
-    /** One as a document. */
+    /** Returns the message as a JSON document. */
     public static String text(Message message) {
         StringWriter text = new StringWriter();
         try (JsonGenerator json = FACTORY.createGenerator(ObjectWriteContext.empty(), text)) {
@@ -26,7 +29,7 @@ public final class MessageJson {
         return text.toString();
     }
 
-    /** Writes one as an object. */
+    /** Writes the message as a JSON object. */
     public static void write(JsonGenerator json, Message message) {
         json.writeStartObject();
         for (Map.Entry<FieldDescriptor, Object> set : message.getAllFields().entrySet()) {

@@ -7,7 +7,7 @@ import com.google.protobuf.Message;
 import java.util.HexFormat;
 import org.junit.jupiter.api.Test;
 
-/** What etcd 3.4.23 took and answered over gRPC, byte by byte. */
+/** Compares our encoding byte for byte with gRPC requests and responses recorded from etcd 3.4.23. */
 class RecordedMessagesTest {
     private static final ResponseHeader HEADER = ResponseHeader.newBuilder()
             .setClusterId(0xfe278a128202922eL)

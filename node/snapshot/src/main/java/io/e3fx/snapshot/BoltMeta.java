@@ -40,7 +40,7 @@ record BoltMeta(int pageBytes, long rootPage, long pageCount, long transaction) 
         return head.limit() >= PAGE_HEADER_BYTES + Integer.BYTES && head.getInt(PAGE_HEADER_BYTES) == MAGIC;
     }
 
-    /** The valid meta with the higher transaction in the first bytes of a file. */
+    /** Returns the valid meta page with the higher transaction ID, given the first bytes of a file. */
     static Optional<BoltMeta> newest(ByteBuffer head) {
         Optional<BoltMeta> newest = at(head, 0);
         for (int offset = MIN_PAGE_BYTES; offset <= MAX_PAGE_BYTES; offset *= 2) {

@@ -123,7 +123,10 @@ final class BoltReader {
             this.onlyLast = onlyLast;
         }
 
-        /** The subtree is the share {@code width} of the bucket, after the share {@code done}. */
+        /**
+         * Visits a subtree. For progress reports, {@code width} is its fraction of the bucket and {@code done} the
+         * fraction before it.
+         */
         void descend(Page page, int depth, double done, double width) throws IOException, InterruptedException {
             DatabaseFile.checkInterrupted();
             bytesLeft -= page.end() - page.start();

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 final class BoltWriter {
     private static final int PAGE_BYTES = 4096;
 
-    /** So many revision keys fit into one branch page. */
+    /** A number of revision keys that fits in one branch page. */
     private static final int MAX_CHILDREN = 100;
 
     @SuppressWarnings("ArrayRecordComponent") // never compared
@@ -86,7 +86,7 @@ final class BoltWriter {
     private void finishBucket() {
         List<Child> level = List.copyOf(leaves);
         while (level.size() > 1) {
-            // Even shares, because bbolt panics when it rebalances below a branch with one child.
+            // Distribute the children evenly, because bbolt panics when it rebalances below a branch with one child.
             int branches = Math.ceilDiv(level.size(), MAX_CHILDREN);
             List<Child> above = new ArrayList<>();
             for (long i = 0; i < branches; i++) {

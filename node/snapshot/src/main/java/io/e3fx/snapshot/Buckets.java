@@ -91,7 +91,7 @@ final class Buckets {
     static SnapshotInfo info(Map<String, List<Pair>> rows, long lastRowRevision) throws SnapshotException {
         List<Pair> meta = rows.getOrDefault(META, List.of());
         List<Pair> auth = rows.getOrDefault(AUTH, List.of());
-        // A scheduled compaction counts even if it is unfinished: etcd completes it at its start.
+        // A scheduled compaction counts even if it is unfinished: etcd completes it on startup.
         long compacted = Math.max(0, Math.max(number(meta, "scheduledCompactRev"), number(meta, "finishedCompactRev")));
         return new SnapshotInfo(
                 Math.max(1, Math.max(lastRowRevision, compacted)),
@@ -171,7 +171,7 @@ final class Buckets {
         SortedMap<String, Iterable<Pair>> buckets = new TreeMap<>();
         Stream.of("alarm", "members", "members_removed", CLUSTER).forEach(name -> buckets.put(name, List.of()));
         buckets.put(KEY, () -> rows(changes.iterator()));
-        // etcd 3.6 takes a file with a term and without a storage version for one of 3.5.
+        // etcd 3.6 treats a file with a term but no storage version as a 3.5 file.
         List<Pair> meta = new ArrayList<>(List.of(
                 pair("consistent_index", bigEndian(info.raftIndex())), pair("term", bigEndian(info.raftTerm()))));
         if (info.compactedRevision() > 0) {

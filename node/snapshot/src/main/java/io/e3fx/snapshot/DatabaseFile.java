@@ -27,8 +27,9 @@ import java.util.zip.ZipException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The bytes of a bbolt database, with its length checked. A gzipped file is decompressed into a temporary one. Thread-safe. Not
- * a {@code FileChannel}, which the interruption of one reader would close for all.
+ * Random access to a bbolt database file whose length has been validated. A gzipped file is decompressed into a
+ * temporary file. Thread-safe. Avoids {@code FileChannel}, because interrupting one reader would close the channel for
+ * all readers.
  */
 final class DatabaseFile implements Closeable {
     private static final int HASH_BYTES = 32;
@@ -39,7 +40,7 @@ final class DatabaseFile implements Closeable {
     private static final int HEAD_BYTES = BoltMeta.MAX_PAGE_BYTES + BoltMeta.BYTES;
     private static final int BUFFER_BYTES = 256 << 10;
 
-    /** How much longer than its pages a member's database may be. */
+    /** The maximum preallocated space after the last page of a member's database. */
     private static final long MAX_PREALLOCATED_BYTES = 1L << 30;
 
     private static final String GZIP = "\u001f\u008b";
@@ -67,7 +68,7 @@ final class DatabaseFile implements Closeable {
         this.file = new RandomAccessFile(path.toFile(), "r");
     }
 
-    /** Opens a file for reading; {@code progress} receives the share that has been decompressed. */
+    /** Opens a file for reading; {@code progress} receives the fraction that has been decompressed. */
     static DatabaseFile open(Path path, DoubleConsumer progress) throws IOException, InterruptedException {
         if (!Files.readAttributes(path, BasicFileAttributes.class).isRegularFile()) {
             throw SnapshotException.foreign("it is not a regular file");
@@ -85,7 +86,7 @@ final class DatabaseFile implements Closeable {
         Path temporary = Files.createTempFile("e3fx-snapshot-", ".db");
         try {
             var database = new DatabaseFile(temporary, decompress(path, temporary, progress), temporary);
-            // Where an open file can be deleted, even a killed process leaves no copy.
+            // On systems that can delete an open file, this leaves no copy behind even if the process is killed.
             if (!temporary.toFile().delete()) {
                 temporary.toFile().deleteOnExit();
             }
@@ -171,7 +172,7 @@ final class DatabaseFile implements Closeable {
         return Arrays.equals(digest.digest(), read(end, HASH_BYTES).array());
     }
 
-    /** A new little-endian buffer with these bytes. */
+    /** Reads a byte range into a new little-endian buffer. */
     synchronized ByteBuffer read(long offset, int count) throws IOException {
         byte[] bytes = new byte[count];
         try {

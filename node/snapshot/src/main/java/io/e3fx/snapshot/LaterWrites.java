@@ -24,8 +24,8 @@ public sealed interface LaterWrites {
     record Unknown() implements LaterWrites {}
 
     /**
-     * Checks a file or data directory without reading its keys. A file that is not a usable snapshot has none: opening it reports
-     * why.
+     * Checks a file or data directory without reading its keys. Reports no later writes for an unusable file, because
+     * opening it reports the actual error.
      */
     static LaterWrites of(Path path) throws InterruptedException {
         try (SnapshotFile file = SnapshotFile.openUnverified(path)) {
@@ -35,7 +35,9 @@ public sealed interface LaterWrites {
         }
     }
 
-    /** One line for the command line or a log about the file or data directory at {@code path}; empty if it lacks nothing. */
+    /**
+     * Returns a one-line warning about the file or data directory at {@code path}, or empty if no writes are missing.
+     */
     default Optional<String> warning(Path path) {
         String remedy = " To include them, run 'etcdctl snapshot save' while etcd is running on that data directory.";
         return switch (this) {

@@ -4,9 +4,8 @@ import java.io.IOException;
 
 /** A file cannot be read as a snapshot. The message names the cause, but not the file. */
 public final class SnapshotException extends IOException {
-    /** The kind of cause. */
     public enum Reason {
-        /** The file is something else. */
+        /** The file is not an etcd snapshot. */
         FOREIGN,
         /** The file was written by {@code e3fx save}. */
         E3FX_SAVE,
@@ -14,7 +13,7 @@ public final class SnapshotException extends IOException {
         CORRUPT,
         /** The file was modified after it was opened. */
         CHANGED,
-        /** Memory or temporary disk space does not suffice. */
+        /** There is not enough memory or temporary disk space. */
         TOO_LARGE
     }
 

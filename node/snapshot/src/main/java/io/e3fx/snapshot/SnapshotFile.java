@@ -20,8 +20,8 @@ import java.util.function.DoubleConsumer;
 import java.util.zip.CRC32C;
 
 /**
- * A file of {@code etcdctl snapshot save} or a member's {@code member/snap/db}, open for reading. Thread-safe. Long operations
- * report the completed share, from 0 to 1, very often and on the calling thread, and end when it is interrupted.
+ * A file written by {@code etcdctl snapshot save}, or a member's {@code member/snap/db}, open for reading. Thread-safe.
+ * Long operations report progress (0 to 1) very frequently on the calling thread, and are cancelled by interruption.
  */
 public final class SnapshotFile implements Closeable {
     private final DatabaseFile file;
@@ -93,7 +93,7 @@ public final class SnapshotFile implements Closeable {
         }
     }
 
-    /** The first work on a file. */
+    /** Reads a newly opened file while its hash is being verified. */
     interface Reading<T> {
         T read(SnapshotFile file, DoubleConsumer progress) throws IOException, InterruptedException;
     }
@@ -125,7 +125,7 @@ public final class SnapshotFile implements Closeable {
         }
     }
 
-    /** The database in etcd's data directory; any other path itself. */
+    /** Returns the database file if {@code path} is an etcd data directory, otherwise {@code path}. */
     public static Path locate(Path path) {
         Path database = path.resolve("member/snap/db");
         return Files.isRegularFile(database) ? database : path;
@@ -143,7 +143,9 @@ public final class SnapshotFile implements Closeable {
         return file.hasHash();
     }
 
-    /** The writes that the database lacked when it was opened. Whoever shows or copies its keys reports them. */
+    /**
+     * The writes that the database lacked when it was opened. Callers that show or copy its keys must warn about them.
+     */
     public LaterWrites laterWrites() {
         return laterWrites;
     }
@@ -174,7 +176,7 @@ public final class SnapshotFile implements Closeable {
         });
     }
 
-    /** Reads a row again. A running etcd reuses the pages of its database, which the CRC reveals. */
+    /** Rereads a row. The CRC detects whether a running etcd has reused the page since the first read. */
     KeyValue read(Location location) throws IOException {
         ByteBuffer value = file.read(location.offset(), location.bytes());
         if (crc(value) != location.crc()) {

@@ -81,12 +81,12 @@ public final class SnapshotIndex {
             return version == 0;
         }
 
-        /** The retained change of the same key before this one. */
+        /** The previous retained change of the same key. */
         public Optional<Row> previous() {
             return Optional.ofNullable(previous);
         }
 
-        /** The key as a keys-only read returns it; of a deletion only the key and the mod revision. */
+        /** The entry as a keys-only read returns it. A deletion has only the key and the mod revision. */
         public KeyValue withoutValue() {
             return KeyValue.newBuilder()
                     .setKey(key())
@@ -97,7 +97,7 @@ public final class SnapshotIndex {
                     .build();
         }
 
-        /** This key's put that is current at a revision. */
+        /** Returns the version of this key at a revision, or null if the key did not exist then. */
         private @Nullable Row at(long revision) {
             Row row = this;
             while (row != null && row.modRevision > revision) {
@@ -179,7 +179,7 @@ public final class SnapshotIndex {
                 .filter(Objects::nonNull);
     }
 
-    /** The size of {@link #range}; at the current revision without iterating. */
+    /** Counts the keys of {@link #range}. Needs no iteration at the current revision. */
     public long count(ByteString key, ByteString rangeEnd, long revision) {
         return revision >= file.info().revision()
                 ? Math.max(0, liveBefore[end(key, rangeEnd)] - liveBefore[position(key)])
@@ -200,7 +200,7 @@ public final class SnapshotIndex {
         return rangeEnd.equals(zero) ? newest.size() : position(rangeEnd.isEmpty() ? key.concat(zero) : rangeEnd);
     }
 
-    /** The position of the first key that is not lower. */
+    /** Returns the position of the first key that is greater than or equal to {@code key}. */
     private int position(ByteString key) {
         byte[] bytes = key.toByteArray();
         return first(newest.size(), i -> Arrays.compareUnsigned(newest.get(i).key, bytes) >= 0);

@@ -58,7 +58,6 @@ public record SnapshotInfo(
         }
     }
 
-    /** A role. */
     public record Role(String name, List<Permission> permissions) {
         public Role {
             permissions = List.copyOf(permissions);

@@ -21,10 +21,11 @@ public final class SnapshotStream extends InputStream {
     private boolean isHashWritten;
 
     /**
-     * Encodes everything once to count the pages, which the start of the file states.
+     * Encodes everything once up front, because the file header contains the page count.
      *
      * @param info if its revision is higher than that of the last change, it must be the compacted revision
-     * @param changes the retained history, ordered by revision and sub revision; iterated twice, with the same result
+     * @param changes the retained history, ordered by revision and sub revision; iterated twice, and must not change in
+     *     between
      */
     public SnapshotStream(SnapshotInfo info, Iterable<Change> changes) {
         this(Buckets.encode(info, changes));

@@ -118,7 +118,7 @@ final class WalReader {
         }
     }
 
-    /** Returns 0 at the end. */
+    /** Reads a frame's length field; returns 0 after the last frame. */
     private static long readFrame(InputStream in) throws IOException {
         ByteBuffer frame = ByteBuffer.allocate(Long.BYTES).order(ByteOrder.LITTLE_ENDIAN);
         return frame.put(in.readNBytes(Long.BYTES)).getLong(0);
@@ -131,7 +131,7 @@ final class WalReader {
         } else if (type == ENTRY_RECORD) {
             UnknownFieldSet entry = UnknownFieldSet.parseFrom(Buckets.bytes(record, 3));
             lastIndex = Buckets.varint(entry, 3);
-            // An entry replaces those from its index on, which a deposed leader had sent.
+            // An entry overwrites any entries at or after its index, which came from a deposed leader.
             while (!writes.isEmpty() && writes.getLast() >= lastIndex) {
                 writes.removeLast();
             }

@@ -25,7 +25,7 @@ class SnapshotFuzzTest {
         System.out.println("SnapshotFuzzTest seed: " + seed);
         var random = new Random(seed);
         byte[] sample = Samples.gunzip(Samples.FEATURES);
-        // Without the SHA-256, which would reject every mutation.
+        // Strip the SHA-256, which would reject every mutation.
         byte[] good = Arrays.copyOf(sample, sample.length - 32);
         Path path = Files.write(folder.resolve("db"), good);
         int rejected = 0;
@@ -52,7 +52,7 @@ class SnapshotFuzzTest {
         assertThat(isRejected(path)).isFalse();
     }
 
-    /** Page numbers make cycles and shared pages. */
+    /** Includes valid page numbers, which produce cycles and shared pages. */
     private static int number(Random random, byte[] database) {
         return switch (random.nextInt(3)) {
             case 0 -> EDGE_VALUES[random.nextInt(EDGE_VALUES.length)];

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** States of a WAL that are hard to get from a real etcd, which {@code EtcdSnapshotIT} uses. */
+/** Tests WAL states that are hard to produce with a real etcd. {@code EtcdSnapshotIT} covers real WALs. */
 class WalReaderTest {
     private static final int V2 = 2;
     private static final int RANGE = 3;

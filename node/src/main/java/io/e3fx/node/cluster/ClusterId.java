@@ -5,19 +5,14 @@ import java.util.Collection;
 import java.util.Optional;
 
 /**
- * The ID of a cluster: an unsigned 64-bit number, written as lower-case hex without leading zeros. It comes from the founding
- * members and stays when members change.
- *
- * @param value the number; its sign bit is an ordinary bit
+ * A cluster ID: an unsigned 64-bit number, formatted as lower-case hex without leading zeros. It is derived from the
+ * initial members and is unaffected by membership changes.
  */
 public record ClusterId(long value) implements Comparable<ClusterId> {
 
     /**
-     * The ID of a cluster with these founding members: the first eight bytes of the SHA-1 of their IDs, eight bytes each,
-     * ascending. The order in which they are given makes no difference.
-     *
-     * @param members the founding members
-     * @return the ID that every member computes alike
+     * Derives the cluster ID from the initial members: the first eight bytes of the SHA-1 of their eight-byte IDs,
+     * sorted in ascending order.
      */
     public static ClusterId founding(Collection<MemberId> members) {
         var bytes = ByteBuffer.allocate(members.size() * Long.BYTES);
@@ -26,10 +21,10 @@ public record ClusterId(long value) implements Comparable<ClusterId> {
     }
 
     /**
-     * Reads an ID.
+     * Parses an ID.
      *
-     * @param hex hex of either case; leading zeros are allowed
-     * @return the ID, or empty when the text is no unsigned 64-bit hex number
+     * @param hex case-insensitive; leading zeros are allowed
+     * @return the ID, or empty if the text is not an unsigned 64-bit hex number
      */
     public static Optional<ClusterId> parse(String hex) {
         return Identifiers.parse(hex).map(ClusterId::new);

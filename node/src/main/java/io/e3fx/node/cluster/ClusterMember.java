@@ -6,15 +6,14 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One member of the cluster. Immutable.
+ * A cluster member. Immutable.
  *
- * @param id never changes, also when the URLs do
- * @param name empty until a member that was added to a running cluster starts for the first time
- * @param peerUrls at least one; kept sorted, however they are given
- * @param clientUrls kept sorted too; empty until the member publishes them
- * @param data the data directory that it votes from; empty until the cluster has let it in
- * @param capacityBytes how many bytes of keys its memory has room for; 0 until the member publishes it
- * @param standing whether it is to vote
+ * @param id never changes, even if the URLs do
+ * @param name for a member added to a running cluster, empty until its first start
+ * @param peerUrls sorted; at least one
+ * @param clientUrls sorted; empty until the member publishes them
+ * @param data the ID of the member's data directory; empty until the member is admitted
+ * @param capacityBytes the member's memory capacity for keys; 0 until published
  */
 public record ClusterMember(
         MemberId id,
@@ -25,18 +24,18 @@ public record ClusterMember(
         long capacityBytes,
         Standing standing) {
 
-    /** The standing of a member. */
+    /** Whether a member votes. */
     public enum Standing {
         /** A member that votes once it has caught up. */
         VOTER,
-        /** A member that receives the log, but counts for no quorum until it is promoted. */
+        /** A member that receives the log but does not count toward the quorum until it is promoted. */
         LEARNER
     }
 
     /**
-     * Keeps sorted copies of both lists.
+     * Stores sorted copies of both lists.
      *
-     * @throws IllegalArgumentException when there is no peer URL, or the capacity is negative
+     * @throws IllegalArgumentException if there is no peer URL or the capacity is negative
      */
     public ClusterMember {
         if (peerUrls.isEmpty()) {
@@ -50,29 +49,24 @@ public record ClusterMember(
     }
 
     /**
-     * A member that has not started yet.
+     * Creates a member that has not started yet and so has no client URLs.
      *
-     * @param id its ID
-     * @param name empty, or known beforehand as that of a founder
-     * @param peerUrls at least one
-     * @return the member, without client URLs
-     * @throws IllegalArgumentException when there is no peer URL
+     * @param name empty, except for an initial member
+     * @throws IllegalArgumentException if there is no peer URL
      */
     public static ClusterMember unstarted(MemberId id, String name, List<MemberUrl> peerUrls) {
         return new ClusterMember(id, name, peerUrls, List.of(), Optional.empty(), 0, Standing.VOTER);
     }
 
-    /** {@return whether it is known to have started: it has a name, as in etcd} */
+    /** {@return whether the member has started, which, as in etcd, means that it has a name} */
     public boolean isStarted() {
         return !name.isEmpty();
     }
 
-    /** {@return whether it is a learner} */
     public boolean isLearner() {
         return standing == Standing.LEARNER;
     }
 
-    /** {@return the same member with that standing} */
     public ClusterMember withStanding(Standing next) {
         return new ClusterMember(id, name, peerUrls, clientUrls, data, capacityBytes, next);
     }
@@ -93,7 +87,6 @@ public record ClusterMember(
         return new ClusterMember(id, name, peerUrls, clientUrls, data, newCapacityBytes, standing);
     }
 
-    // Written out, as in MemberId.
 
     @Override
     public boolean equals(@Nullable Object other) {

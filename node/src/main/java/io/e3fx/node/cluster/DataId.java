@@ -3,18 +3,18 @@ package io.e3fx.node.cluster;
 import java.util.Optional;
 
 /**
- * Tells one data directory of a member from another: drawn at random when the directory is made, and kept in it. A member that
- * comes back with another one has forgotten its votes and must not take part under its old ID.
+ * Identifies a member's data directory. It is generated randomly when the directory is created, and stored there. A
+ * member that restarts with a different directory has lost its votes and must not participate under its old member ID.
  *
- * @param value the number; its sign bit is an ordinary bit
+ * @param value an unsigned 64-bit number
  */
 public record DataId(long value) {
 
     /**
-     * Reads an ID.
+     * Parses an ID.
      *
-     * @param hex hex of either case; leading zeros are allowed
-     * @return the ID, or empty when the text is no unsigned 64-bit hex number
+     * @param hex case-insensitive; leading zeros are allowed
+     * @return the ID, or empty if the text is not an unsigned 64-bit hex number
      */
     public static Optional<DataId> parse(String hex) {
         return Identifiers.parse(hex).map(DataId::new);

@@ -6,17 +6,15 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The founders of a cluster and its token. The IDs of the cluster and of the founders follow from these. Immutable.
- *
- * @param token the initial cluster token
- * @param peerUrlsByName the founding members: name to peer URLs
+ * The initial members of a cluster and the initial cluster token, from which the cluster ID and member IDs are derived.
+ * Immutable.
  */
 public record Founders(String token, SortedMap<String, List<MemberUrl>> peerUrlsByName) {
 
     /**
-     * Keeps a copy.
+     * Copies and validates the members.
      *
-     * @throws IllegalArgumentException when these make no cluster, as {@link Membership#founding} says
+     * @throws IllegalArgumentException if {@link Membership#founding} rejects them
      */
     public Founders {
         SortedMap<String, List<MemberUrl>> copy = new TreeMap<>();
@@ -25,7 +23,7 @@ public record Founders(String token, SortedMap<String, List<MemberUrl>> peerUrls
         var _ = Membership.founding(peerUrlsByName, token);
     }
 
-    /** {@return the membership that the cluster was founded with} */
+    /** {@return the initial membership} */
     public Membership membership() {
         return Membership.founding(peerUrlsByName, token);
     }

@@ -5,7 +5,7 @@ import java.nio.ByteBuffer;
 import java.util.HexFormat;
 import java.util.Optional;
 
-/** Computes, writes and reads the IDs of members and clusters. */
+/** Computes, formats and parses member IDs and cluster IDs. */
 final class Identifiers {
     private Identifiers() {}
 
@@ -19,7 +19,9 @@ final class Identifiers {
         return Long.toHexString(value);
     }
 
-    /** Reads hex of either case, leading zeros allowed; empty when it is no unsigned 64-bit number. */
+    /**
+     * Parses case-insensitive hex with optional leading zeros; returns empty if it is not an unsigned 64-bit number.
+     */
     static Optional<Long> parse(String hex) {
         int first = 0;
         while (first < hex.length() - 1 && hex.charAt(first) == '0') {

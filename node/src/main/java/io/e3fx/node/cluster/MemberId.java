@@ -8,32 +8,24 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * The ID of a member: an unsigned 64-bit number, written as lower-case hex without leading zeros. The order is that of
- * unsigned numbers, as in every list of members.
- *
- * @param value the number; its sign bit is an ordinary bit
+ * A member ID: an unsigned 64-bit number, formatted as lower-case hex without leading zeros. IDs compare as unsigned
+ * numbers, which is the order of all member lists.
  */
 public record MemberId(long value) implements Comparable<MemberId> {
 
     /**
-     * The ID of a member that founds a cluster: the first eight bytes of the SHA-1 of its peer URLs, sorted and put together,
-     * followed by the cluster's token. The order in which the URLs are given makes no difference.
+     * Derives the ID of an initial member: the first eight bytes of the SHA-1 of its sorted, concatenated peer URLs
+     * followed by the token.
      *
-     * @param peerUrls the member's peer URLs
      * @param token the initial cluster token, which may be empty
-     * @return the ID that every member computes alike
      */
     public static MemberId founding(Collection<MemberUrl> peerUrls, String token) {
         return ofText(peerUrls, token);
     }
 
     /**
-     * The ID of a member that is added to a running cluster: as that of a founder, with the time in seconds in place of the
-     * token. Two that are added with the same URLs within a second have the same ID.
-     *
-     * @param peerUrls the member's peer URLs
-     * @param at when it is added
-     * @return the ID
+     * Derives the ID of a member added to a running cluster, using the time in seconds instead of the cluster token.
+     * Members added with the same URLs in the same second get the same ID.
      */
     public static MemberId added(Collection<MemberUrl> peerUrls, Instant at) {
         return ofText(peerUrls, Long.toString(at.getEpochSecond()));
@@ -45,10 +37,10 @@ public record MemberId(long value) implements Comparable<MemberId> {
     }
 
     /**
-     * Reads an ID as it stands in a request path.
+     * Parses an ID, for example from a request path.
      *
-     * @param hex hex of either case; leading zeros are allowed
-     * @return the ID, or empty when the text is no unsigned 64-bit hex number
+     * @param hex case-insensitive; leading zeros are allowed
+     * @return the ID, or empty if the text is not an unsigned 64-bit hex number
      */
     public static Optional<MemberId> parse(String hex) {
         return Identifiers.parse(hex).map(MemberId::new);

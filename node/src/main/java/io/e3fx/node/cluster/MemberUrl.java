@@ -8,10 +8,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A peer or client URL of a member: scheme, host and port, nothing behind them. The text is kept as it was given, because
- * member IDs are computed from it; only surrounding blanks go and the scheme becomes lower-case, as in etcd. Ordered by text.
- *
- * @param text the URL
+ * A member's peer or client URL, consisting only of scheme, host and port. The text is preserved, because member IDs
+ * are derived from it; as in etcd, it is only trimmed and its scheme lower-cased. Ordered by text.
  */
 public record MemberUrl(String text) implements Comparable<MemberUrl> {
     private static final Pattern WITH_SCHEME = Pattern.compile("([A-Za-z][A-Za-z0-9+.-]*):(.*)");
@@ -22,9 +20,9 @@ public record MemberUrl(String text) implements Comparable<MemberUrl> {
     private static final int MAX_PORT = 65535;
 
     /**
-     * Takes a URL that has no {@link #problem}, or the client URL of a Unix domain socket with any path.
+     * Accepts a URL for which {@link #problem} is empty, or a Unix domain socket client URL with any path.
      *
-     * @throws IllegalArgumentException when it has one; the message is that problem
+     * @throws IllegalArgumentException with the validation error as its message
      */
     public MemberUrl {
         text = text.strip();
@@ -38,10 +36,9 @@ public record MemberUrl(String text) implements Comparable<MemberUrl> {
     }
 
     /**
-     * Says what is wrong with a URL, in the words that the v2 API answers with.
+     * Validates a member URL.
      *
-     * @param given any text
-     * @return the sentence, or empty when the text is a valid URL of a member
+     * @return the v2 API's error message, or empty if the URL is valid
      */
     public static Optional<String> problem(String given) {
         String text = given.strip();
@@ -87,7 +84,6 @@ public record MemberUrl(String text) implements Comparable<MemberUrl> {
         return text.compareTo(other.text);
     }
 
-    // Written out, as in MemberId.
 
     @Override
     public boolean equals(@Nullable Object other) {

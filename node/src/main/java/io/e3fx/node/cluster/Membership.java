@@ -13,18 +13,18 @@ import org.pcollections.PSortedMap;
 import org.pcollections.TreePMap;
 
 /**
- * The members of a cluster. Immutable: a change gives a new value and the old one stays valid, so readers need no lock.
+ * The members of a cluster. Immutable, so readers need no lock.
  *
- * @param clusterId the cluster's ID, which stays when members change
- * @param byId the members, ascending by unsigned ID
- * @param removed the IDs of members that were removed; such an ID never comes back
+ * @param clusterId unaffected by membership changes
+ * @param byId the members, sorted by unsigned ID
+ * @param removed the IDs of removed members, which are never reused
  */
 public record Membership(ClusterId clusterId, PSortedMap<MemberId, ClusterMember> byId, PSet<MemberId> removed) {
 
     /**
-     * Checks that each member stands under its own ID and that none is both present and removed.
+     * Validates the members.
      *
-     * @throws IllegalArgumentException when that is not so
+     * @throws IllegalArgumentException if a member is stored under the wrong ID, or is both present and removed
      */
     public Membership {
         byId.forEach((id, member) -> {
@@ -38,12 +38,11 @@ public record Membership(ClusterId clusterId, PSortedMap<MemberId, ClusterMember
     }
 
     /**
-     * The membership of a new cluster. All its members compute the same from the same flags.
+     * Returns the membership of a new cluster, with names but no client URLs. All members derive the same value from
+     * the same flags.
      *
-     * @param peerUrlsByName the founding members: name to peer URLs
      * @param token the initial cluster token
-     * @return the founding members, with their names and without client URLs
-     * @throws IllegalArgumentException when there is no member, a member has no URL, or two members have the same URL
+     * @throws IllegalArgumentException if there is no member, a member has no URL, or two members share a URL
      */
     public static Membership founding(Map<String, ? extends Collection<MemberUrl>> peerUrlsByName, String token) {
         if (peerUrlsByName.isEmpty()) {
@@ -70,28 +69,16 @@ public record Membership(ClusterId clusterId, PSortedMap<MemberId, ClusterMember
         return List.copyOf(byId.values());
     }
 
-    /** {@return those that are no learners, ascending by unsigned ID} */
+    /** {@return the voting members, sorted by unsigned ID} */
     public List<ClusterMember> voters() {
         return byId.values().stream().filter(member -> !member.isLearner()).toList();
     }
 
-    /**
-     * Looks a member up by its ID.
-     *
-     * @param id the ID
-     * @return the member, or empty when there is none (any more)
-     */
     public Optional<ClusterMember> member(MemberId id) {
         return Optional.ofNullable(byId.get(id));
     }
 
-    /**
-     * Looks a member up by its name. Nothing keeps two members from having the same name; the one with the smaller ID is
-     * returned then.
-     *
-     * @param name the name
-     * @return the member, or empty when there is none
-     */
+    /** Finds a member by name. Names need not be unique; the match with the smallest ID is returned. */
     public Optional<ClusterMember> memberNamed(String name) {
         return byId.values().stream()
                 .filter(member -> member.name().equals(name))
@@ -99,11 +86,9 @@ public record Membership(ClusterId clusterId, PSortedMap<MemberId, ClusterMember
     }
 
     /**
-     * The membership with one member more, which has not started yet.
+     * Adds an unstarted member. The checks run in the same order as in etcd.
      *
-     * @param id a new ID
      * @param peerUrls at least one
-     * @return the new value, or why not; in the order that etcd looks
      */
     public Change add(MemberId id, List<MemberUrl> peerUrls) {
         if (removed.contains(id)) {
@@ -119,12 +104,9 @@ public record Membership(ClusterId clusterId, PSortedMap<MemberId, ClusterMember
     }
 
     /**
-     * The same as {@link #add} for a learner.
+     * Like {@link #add}, but adds a learner.
      *
-     * @param id a new ID
-     * @param peerUrls at least one
-     * @param maxLearners how many learners the new value may have
-     * @return the new value, or why not
+     * @param maxLearners the maximum number of learners, including the new one
      */
     public Change addLearner(MemberId id, List<MemberUrl> peerUrls, int maxLearners) {
         if (byId.size() - voters().size() >= maxLearners) {
@@ -136,12 +118,7 @@ public record Membership(ClusterId clusterId, PSortedMap<MemberId, ClusterMember
                 : added;
     }
 
-    /**
-     * The membership after a learner has become a voter.
-     *
-     * @param id the learner
-     * @return the new value, or why not
-     */
+    /** Promotes a learner to a voter. */
     public Change promote(MemberId id) {
         return ofPresent(
                 id,
@@ -154,12 +131,7 @@ public record Membership(ClusterId clusterId, PSortedMap<MemberId, ClusterMember
         return ofPresent(id, member -> with(member.withStanding(standing)));
     }
 
-    /**
-     * The membership without a member. Its ID never comes back.
-     *
-     * @param id the member
-     * @return the new value, or why not
-     */
+    /** Removes a member. Its ID is never reused. */
     public Change remove(MemberId id) {
         return ofPresent(
                 id,
@@ -169,11 +141,9 @@ public record Membership(ClusterId clusterId, PSortedMap<MemberId, ClusterMember
     }
 
     /**
-     * The membership after a member moved.
+     * Replaces a member's peer URLs.
      *
-     * @param id the member
-     * @param peerUrls at least one; these replace the old ones and may be the same
-     * @return the new value, or why not
+     * @param peerUrls at least one; may equal the current URLs
      */
     public Change move(MemberId id, List<MemberUrl> peerUrls) {
         return ofPresent(
@@ -184,14 +154,9 @@ public record Membership(ClusterId clusterId, PSortedMap<MemberId, ClusterMember
     }
 
     /**
-     * The membership after a member has published its name, its client URLs and its room for keys.
+     * Records the attributes that a member has published, replacing earlier ones.
      *
-     * @param id the member
-     * @param name its name
-     * @param clientUrls its client URLs, which replace those it published before
-     * @param data its data directory
-     * @param capacityBytes how many bytes of keys its memory has room for
-     * @return the new value, or why not
+     * @param capacityBytes the member's memory capacity for keys
      */
     public Change publish(MemberId id, String name, List<MemberUrl> clientUrls, DataId data, long capacityBytes) {
         return ofPresent(
@@ -203,13 +168,7 @@ public record Membership(ClusterId clusterId, PSortedMap<MemberId, ClusterMember
                                 .withCapacity(capacityBytes)));
     }
 
-    /**
-     * The membership after a member was let in with its data directory: from now on no other one is taken for it.
-     *
-     * @param id the member
-     * @param data its data directory
-     * @return the new value, or why not
-     */
+    /** Registers a member's data directory; any other directory is rejected from then on. */
     public Change admit(MemberId id, DataId data) {
         return ofPresent(
                 id,
@@ -240,7 +199,6 @@ public record Membership(ClusterId clusterId, PSortedMap<MemberId, ClusterMember
         return new Change.Done(new Membership(clusterId, byId.plus(member.id(), member), removed));
     }
 
-    // Written out, as in MemberId.
 
     @Override
     public boolean equals(@Nullable Object other) {
@@ -258,28 +216,17 @@ public record Membership(ClusterId clusterId, PSortedMap<MemberId, ClusterMember
 
     /** The result of a change. */
     public sealed interface Change {
-        /**
-         * Made.
-         *
-         * @param next the new value
-         */
         record Done(Membership next) implements Change {}
 
-        /**
-         * Not made.
-         *
-         * @param problem the reason
-         */
         record Refused(Problem problem) implements Change {}
     }
 
-    /** Why a change is refused. */
+    /** The reason a change is rejected. */
     public enum Problem {
-        /** A member of this ID was removed for good. */
+        /** The member with this ID was permanently removed. */
         ID_REMOVED,
-        /** There is a member of this ID. */
         ID_EXISTS,
-        /** There never was a member of this ID. */
+        /** No member has ever had this ID. */
         ID_NOT_FOUND,
         /** Another member has one of the peer URLs. */
         PEER_URL_EXISTS,
@@ -287,9 +234,8 @@ public record Membership(ClusterId clusterId, PSortedMap<MemberId, ClusterMember
         OTHER_DATA,
         /** No voter would be left. */
         LAST_MEMBER,
-        /** The limit of learners is reached. */
         TOO_MANY_LEARNERS,
-        /** The member to promote is no learner. */
+        /** The member to promote is not a learner. */
         NOT_LEARNER,
         /** The member to promote has not caught up with the log, or does not respond. */
         NO_LEARNER_IN_SYNC

@@ -1,6 +1,6 @@
 /**
- * The membership of a cluster, as a value: members with their IDs, names and URLs, and the cluster's own ID. No I/O, no
- * clock; every change gives a new value.
+ * Cluster membership as immutable values: the cluster ID and the members' IDs, names and URLs. Uses no I/O and no
+ * clock.
  */
 @NullMarked
 package io.e3fx.node.cluster;

@@ -12,7 +12,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The flags about the connections and logins of v3 clients. Earlier releases ignore them, so no value prevents a start. */
+/**
+ * Flags for the connections and authentication of v3 clients. Earlier releases ignore them, so no value prevents
+ * startup.
+ */
 final class ClientFlags {
     private static final Duration DEFAULT_TOKEN_TTL = Duration.ofMinutes(5);
 
@@ -100,7 +103,7 @@ final class ClientFlags {
         return (int) cost;
     }
 
-    /** Empty for simple tokens. */
+    /** Parses {@code --auth-token}; returns empty for simple tokens. */
     private static Optional<Jwt> jwt(String text) throws InvalidValueException {
         List<String> words = List.of(text.split(",", -1));
         if (text.isEmpty() || words.getFirst().equals("simple")) {

@@ -1,9 +1,9 @@
 package io.e3fx.node.config;
 
-/** Whether the cluster of a member that starts for the first time is there already. */
+/** Whether a member bootstraps or joins a cluster on its first start. */
 public enum ClusterState {
-    /** The member founds the cluster together with the others of its initial cluster. */
+    /** The member bootstraps the cluster together with the other initial members. */
     NEW,
-    /** The member was added to a cluster that runs. */
+    /** The member joins a running cluster to which it was added. */
     EXISTING
 }

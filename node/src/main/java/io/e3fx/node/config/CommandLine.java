@@ -5,8 +5,9 @@ import io.e3fx.text.SimilarWord;
 import java.util.List;
 
 /**
- * Reads flags by etcd's rules: one dash or two, {@code --flag value} or {@code --flag=value}, a switch never takes the next
- * word, the last of several counts, {@code --} or a word that is no flag ends them.
+ * Parses flags by etcd's rules. A flag has one or two dashes and the form {@code --flag value} or {@code --flag=value}.
+ * A boolean flag never consumes the next argument, and the last occurrence of a flag wins. {@code --} or a non-flag
+ * argument ends the flags.
  */
 final class CommandLine {
     private static final String SHORT_HELP = "h";
@@ -19,7 +20,7 @@ final class CommandLine {
         this.words = words;
     }
 
-    /** Reads all words. A request for help ends the reading: what stands behind it doesn't count. */
+    /** Parses the arguments. Anything after a help flag is ignored. */
     static FlagValues read(List<String> words) throws ConfigException {
         var line = new CommandLine(words);
         while (line.next < words.size() && !line.settings.value(Flags.HELP)) {

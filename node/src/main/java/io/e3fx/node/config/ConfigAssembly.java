@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Turns settings into a {@link NodeConfig}, after the checks that concern more than one flag, in etcd's order. */
+/** Builds a {@link NodeConfig} from the settings, validating flag combinations in etcd's order. */
 final class ConfigAssembly {
     private static final int HEARTBEATS_PER_ELECTION = 5;
     private static final long MAX_ELECTION_MILLIS = 50_000;

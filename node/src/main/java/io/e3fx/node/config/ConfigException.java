@@ -1,6 +1,6 @@
 package io.e3fx.node.config;
 
-/** The settings can't be used. Carries what the process prints on standard error and the status it then ends with. */
+/** The configuration is invalid. Carries the message for standard error and the process exit status. */
 public final class ConfigException extends Exception {
     private static final long serialVersionUID = 1L;
     private static final int STATUS_UNPARSABLE = 2;
@@ -14,27 +14,27 @@ public final class ConfigException extends Exception {
         this.exitStatus = exitStatus;
     }
 
-    /** A flag that can't be parsed at all. */
+    /** Creates an error for a flag that cannot be parsed. */
     static ConfigException unparsable(String message) {
         return new ConfigException(message + "." + SEE_HELP, STATUS_UNPARSABLE);
     }
 
-    /** Flags that can be parsed but don't go together, or aren't possible here. */
+    /** Creates an error for flags that conflict or are not supported. */
     static ConfigException invalid(String reason) {
         return new ConfigException("error verifying flags, " + reason + SEE_HELP, STATUS_OTHER);
     }
 
-    /** A message of etcd that does not name the flags as its subject. */
+    /** Creates an error that etcd prints without the "error verifying flags" prefix. */
     static ConfigException plain(String message) {
         return new ConfigException(message, STATUS_OTHER);
     }
 
-    /** Something wrong with the founding of a cluster, found when a member starts for the first time. */
+    /** Creates an error for an invalid initial cluster, detected on a member's first start. */
     static ConfigException founding(String message) {
         return new ConfigException(message, STATUS_OTHER);
     }
 
-    /** {@return the status the process ends with: 2 when a flag can't be parsed, else 1} */
+    /** {@return the exit status: 2 if a flag cannot be parsed, otherwise 1} */
     public int exitStatus() {
         return exitStatus;
     }

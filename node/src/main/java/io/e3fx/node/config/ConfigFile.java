@@ -19,12 +19,12 @@ import org.snakeyaml.engine.v2.nodes.SequenceNode;
 import org.snakeyaml.engine.v2.nodes.Tag;
 
 /**
- * Reads the settings in a configuration file: flags as keys, those about certificates in two sections, as etcd has them. A
- * value is the flag's text, whatever type YAML would make of it; a key without a value counts as not given. A file for etcd
- * means the same here, or is refused (docs/etcd.md).
+ * Reads a configuration file in etcd's format: flag names are keys, and certificate settings are in two sections.
+ * Values are parsed as flag text regardless of their YAML type, and a key without a value is unset. An etcd
+ * configuration file either has the same meaning here or is rejected (docs/etcd.md).
  */
 final class ConfigFile {
-    /** The keys that both sections have, for flags that are no keys beside them. */
+    /** The keys common to both sections. Their flags are not accepted at the top level. */
     private static final List<String> SECTION_KEYS = List.of(
             "cert-file",
             "key-file",
@@ -62,7 +62,7 @@ final class ConfigFile {
     /**
      * Reads the settings.
      *
-     * @throws ConfigException with status 1 and the line in the file
+     * @throws ConfigException with exit status 1 and the line number of the error
      */
     static LoadedSettings read(YamlNodes file) throws ConfigException {
         var reader = new ConfigFile(file);
@@ -91,7 +91,7 @@ final class ConfigFile {
         }
     }
 
-    /** By its short name, or by its own, as the sample of etcd 3.0 has it. */
+    /** Looks up a flag by its section key, or by its full name as in etcd 3.0's sample file. */
     private Flag<?> flagIn(Map<String, Flag<?>> section, String key, Node at) throws ConfigException {
         Flag<?> flag = section.get(key);
         if (flag != null) {
@@ -147,7 +147,7 @@ final class ConfigFile {
 
     private String flagText(Flag<?> flag, String key, Node value) throws ConfigException {
         if (flag.treatment() instanceof OfAnotherVersion) {
-            return ""; // Nobody looks at it, and it may have any form.
+            return ""; // The value is ignored, so any form is accepted.
         }
         return switch (flag.type().form()) {
             case ONE -> text(value, key);
@@ -161,7 +161,7 @@ final class ConfigFile {
         if (!settings.isGiven(Flags.LISTEN_CLIENT_URLS) || settings.isGiven(Flags.ADVERTISE_CLIENT_URLS)) {
             return new LoadedSettings(settings, List.of());
         }
-        // Other than flags and variables, a file of etcd's may leave it out.
+        // etcd lets a file omit advertise-client-urls, but not the command line or the environment.
         String advertised = Flags.ADVERTISE_CLIENT_URLS.defaultText();
         try {
             settings = settings.plus(Flags.ADVERTISE_CLIENT_URLS, advertised);
@@ -188,7 +188,7 @@ final class ConfigFile {
         throw file.wrong(node, what + " must be a single value");
     }
 
-    /** Several texts as a flag has them. */
+    /** Converts a YAML sequence to comma-separated flag text. */
     private String list(Node node, String what) throws ConfigException {
         if (!(node instanceof SequenceNode sequence)) {
             return text(node, what);
@@ -200,7 +200,7 @@ final class ConfigFile {
         return texts.toString();
     }
 
-    /** YAML 1.1, which etcd reads, has more words for true and false than flags have. */
+    /** Translates the additional boolean spellings of YAML 1.1, which etcd uses. */
     private static String switchText(String text) {
         return switch (text.toLowerCase(Locale.ROOT)) {
             case "y", "yes", "on" -> "true";
@@ -209,7 +209,7 @@ final class ConfigFile {
         };
     }
 
-    /** A number alone is one of nanoseconds, the only form that etcd takes in a file. */
+    /** Treats a bare number as nanoseconds, the only duration format that etcd accepts in a file. */
     private static String durationText(String text) {
         return text.matches("-?[0-9]+") ? text + "ns" : text;
     }

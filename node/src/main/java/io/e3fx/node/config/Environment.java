@@ -11,13 +11,14 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * The variables {@code ETCD_*}, one for each flag: upper case, with {@code _} for each dash. An empty one counts as not set.
- * An unknown variable gives a warning, without its value, which may be a secret of another program.
+ * Reads the {@code ETCD_*} variables, whose names are the flag names in upper case with {@code _} for each dash. An
+ * empty variable is treated as unset. An unknown variable causes a warning that omits the value, which may be another
+ * program's secret.
  */
 final class Environment {
     private static final String PREFIX = "ETCD_";
 
-    /** The flags by their variables. {@code --help} and {@code --version} have none: they are no settings. */
+    /** The flags by variable name, excluding {@code --help} and {@code --version}, which are not settings. */
     private static final Map<String, Flag<?>> FLAGS = flags();
 
     private final Map<String, String> variables;
@@ -27,7 +28,7 @@ final class Environment {
         variables.keySet().removeIf(name -> !name.startsWith(PREFIX));
     }
 
-    /** The configuration file it names. */
+    /** Returns the path in {@code ETCD_CONFIG_FILE}, if set. */
     Optional<Path> configFile() throws ConfigException {
         String name = variable(Flags.CONFIG_FILE.name());
         String text = variables.getOrDefault(name, "");
@@ -41,7 +42,7 @@ final class Environment {
         }
     }
 
-    /** The variables that are set and belong to a flag, by name. */
+    /** Returns the names of the variables that set a flag. */
     List<String> used() {
         return variables.keySet().stream()
                 .filter(name -> FLAGS.containsKey(name) && !value(name).isEmpty())
@@ -49,9 +50,9 @@ final class Environment {
     }
 
     /**
-     * The settings of the command line and those given here.
+     * Merges the environment into the command-line settings.
      *
-     * @throws ConfigException with status 1 when a flag stands in both, or a text can't be read
+     * @throws ConfigException with exit status 1 if a flag is set in both, or a value is invalid
      */
     LoadedSettings addedTo(FlagValues commandLine) throws ConfigException {
         for (String name : variables.keySet()) {

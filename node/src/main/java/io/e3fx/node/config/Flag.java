@@ -3,17 +3,16 @@ package io.e3fx.node.config;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One line in the table of flags.
+ * The definition of a flag.
  *
- * @param name the word after the dashes
- * @param type turns its text into a value
- * @param defaultText the default, which {@code type} can parse
- * @param treatment whether the node uses or refuses it
- * @param <T> the value's type
+ * @param name the name without leading dashes
+ * @param defaultText the default value, which {@code type} must be able to parse
+ * @param treatment whether the flag is used, ignored or rejected
+ * @param <T> the value type
  */
 record Flag<T>(String name, FlagType<T> type, String defaultText, Treatment treatment) {
 
-    /** The name tells a flag from all others. */
+    /** Compares only the names, which are unique. */
     @Override
     public boolean equals(@Nullable Object other) {
         return other instanceof Flag<?> flag && flag.name.equals(name);
@@ -24,22 +23,25 @@ record Flag<T>(String name, FlagType<T> type, String defaultText, Treatment trea
         return name.hashCode();
     }
 
-    /** The treatment of a flag. */
+    /** How the node handles a flag. */
     sealed interface Treatment {
-        /** The flag works. The help shows it in its group, with a default that depends on other flags in the text. */
+        /**
+         * The flag is supported and listed in its help group. If its default depends on other flags, the help text says
+         * so.
+         */
         record Used(Group group, String help) implements Treatment {}
 
-        /** The flag is about a thing that this node doesn't have, and no user relies on it: accepted with a warning. */
+        /** The flag configures a missing feature that users do not rely on. Accepted with a warning. */
         record WithoutEffect(String reason) implements Treatment {}
 
-        /** The flag belongs to another version of etcd than 3.4: accepted with a warning, and not in the help. */
+        /** The flag belongs to an etcd version other than 3.4. Accepted with a warning and omitted from the help. */
         record OfAnotherVersion() implements Treatment {}
 
-        /** A user may rely on the flag's effect, which the node doesn't have: refused, unless it has its default. */
+        /** The flag configures a missing feature that users may rely on. Rejected unless set to its default. */
         record Refused(String reason) implements Treatment {}
     }
 
-    /** The parts of the help, in their order. */
+    /** The sections of the help, in order. */
     enum Group {
         MEMBER("Member"),
         CLUSTER("Clustering"),

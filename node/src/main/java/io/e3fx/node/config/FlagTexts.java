@@ -3,16 +3,16 @@ package io.e3fx.node.config;
 import java.util.Collection;
 import java.util.stream.Collectors;
 
-/** How given texts stand in a message. */
+/** Formats user input for error messages. */
 final class FlagTexts {
     private FlagTexts() {}
 
-    /** The text between quotes. */
+    /** Quotes and escapes the text. */
     static String quote(String text) {
         return '"' + onOneLine(text.replace("\\", "\\\\").replace("\"", "\\\"")) + '"';
     }
 
-    /** The text with its control characters escaped, so that it can't break a line or reach the terminal as a command. */
+    /** Escapes control characters, so that the text cannot break the line or send escape sequences to a terminal. */
     static String onOneLine(String text) {
         return text.codePoints()
                 .mapToObj(c -> switch (c) {
@@ -24,7 +24,7 @@ final class FlagTexts {
                 .collect(Collectors.joining());
     }
 
-    /** URLs as they stand in a flag. */
+    /** Joins URLs with commas, as in a flag value. */
     static String list(Collection<NodeUrl> urls) {
         return urls.stream().map(NodeUrl::text).collect(Collectors.joining(","));
     }

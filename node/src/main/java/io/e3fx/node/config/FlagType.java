@@ -7,22 +7,22 @@ package io.e3fx.node.config;
  */
 interface FlagType<T> {
 
-    /** How a value is written. */
+    /** The syntax of a value. */
     enum Form {
-        /** As one text. */
+        /** A single value. */
         ONE,
-        /** As texts separated by commas. */
+        /** Comma-separated values. */
         LIST,
-        /** As a word for true or false; the flag alone means true. */
+        /** A boolean; the flag without a value means true. */
         SWITCH,
-        /** As numbers with their units. */
+        /** Numbers with time units. */
         DURATION
     }
 
     /**
-     * Reads a value.
+     * Parses a value.
      *
-     * @throws InvalidValueException with the reason alone as message
+     * @throws InvalidValueException whose message is only the reason, without the flag name
      */
     T parse(String text) throws InvalidValueException;
 
@@ -31,7 +31,7 @@ interface FlagType<T> {
         return false;
     }
 
-    /** How a value is written. */
+    /** The syntax of a value. */
     default Form form() {
         return Form.ONE;
     }

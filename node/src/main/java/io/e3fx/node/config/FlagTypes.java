@@ -13,11 +13,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The types that flags have. Not in {@link FlagType} itself: what an interface begins with can't be in the JVM's cache, and so
- * would be made anew at every start.
+ * The flag types. They are not constants of {@link FlagType}, because the AOT cache cannot hold what an interface's
+ * static initializer creates, so they would be recreated at every startup.
  */
 final class FlagTypes {
-    /** Any text. */
     static final FlagType<String> TEXT = text -> text;
 
     /** A path; empty means that none was given. */
@@ -29,25 +28,25 @@ final class FlagTypes {
         }
     };
 
-    /** A whole number from zero on, decimal. */
+    /** A non-negative decimal integer. */
     static final FlagType<Long> COUNT = text -> number(text, "0|[1-9][0-9]*");
 
-    /** A whole number, decimal. */
+    /** A decimal integer. */
     static final FlagType<Long> INTEGER = text -> number(text, "0|-?[1-9][0-9]*");
 
-    /** Times like {@code 1h30m} or {@code 100ms}; checked, and kept as text. */
+    /** A duration such as {@code 1h30m} or {@code 100ms}; validated, but kept as text. */
     static final FlagType<String> DURATION = written(
             Form.DURATION,
             text -> Durations.parse(text).map(_ -> text).orElseThrow(() -> new InvalidValueException("parse error")));
 
-    /** True or false in the ways etcd reads them; the flag alone means true. */
+    /** A boolean in any spelling that etcd accepts; the flag without a value means true. */
     static final FlagType<Boolean> SWITCH = written(Form.SWITCH, text -> switch (text) {
         case "1", "t", "T", "true", "TRUE", "True" -> true;
         case "0", "f", "F", "false", "FALSE", "False" -> false;
         default -> throw new InvalidValueException("parse error");
     });
 
-    /** URLs separated by commas, sorted, each once; an empty text means that none was given. */
+    /** Comma-separated URLs, sorted and deduplicated; empty means that none was given. */
     static final FlagType<List<NodeUrl>> URLS = written(Form.LIST, text -> {
         var urls = new TreeSet<NodeUrl>();
         for (String part : text.isEmpty() ? new String[0] : text.split(",", -1)) {
@@ -56,7 +55,7 @@ final class FlagTypes {
         return List.copyOf(urls);
     });
 
-    /** Words separated by commas, each once, in the order given; an empty text means any, {@code *}. */
+    /** Comma-separated words, deduplicated, in the given order; empty means {@code *}. */
     static final FlagType<List<String>> WORDS = written(
             Form.LIST,
             text -> text.isEmpty()
@@ -66,16 +65,16 @@ final class FlagTypes {
                             .distinct()
                             .toList());
 
-    /** Words separated by commas, as they are. */
+    /** Comma-separated words, neither trimmed nor deduplicated. */
     static final FlagType<List<String>> NAMES =
             written(Form.LIST, text -> text.isEmpty() ? List.of() : List.of(text.split(",", -1)));
 
-    /** A switch that takes any text, because it has no effect. */
+    /** A boolean flag that accepts any value, because it has no effect. */
     static final FlagType<String> ANY_SWITCH = written(Form.SWITCH, text -> text);
 
     /**
-     * {@code *}, or origins of web pages separated by commas as a browser sends them: a scheme, a host and perhaps a port.
-     * They become lower-case, as a browser writes them.
+     * {@code *}, or comma-separated web origins (scheme, host and optional port). Converted to lower case, as browsers
+     * send them.
      */
     static final FlagType<List<String>> ORIGINS = written(Form.LIST, text -> {
         var origins = new ArrayList<String>();
@@ -85,7 +84,6 @@ final class FlagTypes {
         return List.copyOf(origins);
     });
 
-    /** The log level. */
     static final FlagType<LogLevel> LOG_LEVEL = text -> switch (text) {
         case "debug" -> LogLevel.DEBUG;
         case "info" -> LogLevel.INFO;
@@ -94,14 +92,13 @@ final class FlagTypes {
         default -> throw new InvalidValueException("unknown level " + FlagTexts.quote(text));
     };
 
-    /** New or existing. */
     static final FlagType<ClusterState> STATE = text -> switch (text) {
         case "new" -> ClusterState.NEW;
         case "existing" -> ClusterState.EXISTING;
         default -> throw new InvalidValueException("invalid value");
     };
 
-    /** One of a few words. */
+    /** Creates a type that accepts only the given words. */
     static FlagType<String> oneOf(String... words) {
         var allowed = List.of(words);
         return text -> {
@@ -112,7 +109,10 @@ final class FlagTypes {
         };
     }
 
-    /** The same type for a flag that earlier releases accept with any value: their start lines must still start. */
+    /**
+     * Makes invalid values a warning instead of an error. Used for flags that earlier releases accepted with any value,
+     * so that existing command lines keep working.
+     */
     static <T> FlagType<T> lenient(FlagType<T> type) {
         return new Described<>(type, type.form(), true);
     }

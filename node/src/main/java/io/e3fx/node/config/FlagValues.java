@@ -7,7 +7,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** The given settings, flag by flag, from any source. Immutable; it has only texts that their flag's type accepts. */
+/**
+ * The flag values that were set, from any source. Immutable; holds only values that are valid for their flag's type.
+ */
 final class FlagValues {
     private final Map<Flag<?>, String> given;
 
@@ -22,7 +24,7 @@ final class FlagValues {
         return new FlagValues(Map.of(), List.of());
     }
 
-    /** These settings and one more, which replaces an earlier one of the same flag; feature gates add up, as in etcd. */
+    /** Returns a copy with the flag set, replacing any earlier value. Feature gates accumulate instead, as in etcd. */
     FlagValues plus(Flag<?> flag, String text) throws InvalidValueException {
         try {
             flag.type().parse(text);
@@ -59,7 +61,7 @@ final class FlagValues {
         return parsed(flag, given.getOrDefault(flag, flag.defaultText()));
     }
 
-    /** Whether the flag's value is its default, given or not. */
+    /** Returns whether the flag has its default value, even if that was set explicitly. */
     <T> boolean isDefault(Flag<T> flag) {
         return value(flag).equals(parsed(flag, flag.defaultText()));
     }

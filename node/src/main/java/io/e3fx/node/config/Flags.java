@@ -17,7 +17,10 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The table of all flags: those with an effect here, in {@link V3Flags}, {@link ClientFlags} and {@link TlsFlags}, those without in {@link OtherFlags} and {@link OtherVersions}. */
+/**
+ * The table of all flags. Supported flags are defined here and in {@link V3Flags}, {@link ClientFlags} and {@link
+ * TlsFlags}; unsupported flags are in {@link OtherFlags} and {@link OtherVersions}.
+ */
 final class Flags {
     static final Flag<String> NAME = used("name", FlagTypes.TEXT, "default", MEMBER, "Name of this member.");
     static final Flag<Path> DATA_DIR =
@@ -172,7 +175,7 @@ final class Flags {
             used("version", FlagTypes.SWITCH, "false", PROCESS, "Print the versions and exit.");
     static final Flag<Boolean> HELP = used("help", FlagTypes.SWITCH, "false", PROCESS, "Print this help and exit.");
 
-    /** Every flag that the node knows; those with an effect first, in the order of the help. */
+    /** All known flags; the supported ones come first, in help order. */
     static final List<Flag<?>> ALL = Stream.of(
                     List.<Flag<?>>of(
                             NAME,
@@ -216,13 +219,13 @@ final class Flags {
             .flatMap(List::stream)
             .toList();
 
-    /** The names to compare a mistyped one with. */
+    /** The names to suggest for a mistyped flag. */
     static final List<String> NAMES = ALL.stream()
             .filter(flag -> !(flag.treatment() instanceof OfAnotherVersion))
             .<String>map(Flag::name)
             .toList();
 
-    /** The flags that variables and files can set, too. */
+    /** The flags that can also be set in the environment or a configuration file. */
     static final List<String> SETTINGS = NAMES.stream()
             .filter(name -> !name.equals(HELP.name()) && !name.equals(VERSION.name()))
             .toList();

@@ -11,27 +11,26 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * The founding members of a cluster, as one of them was told. Not checked until it is needed: a member that starts with data
- * takes its cluster from there, whatever stands here.
+ * The initial members of a cluster, as configured on this member. Validated lazily, because a member with existing data
+ * reads the membership from that data instead.
  *
- * @param text {@code NAME=URL} separated by commas; a name may come several times
- * @param localName the name of the member that was told so
- * @param advertised its own peer URLs
- * @param scheme how it speaks with other members, so that of all of them
+ * @param text comma-separated {@code NAME=URL} pairs; a name may be repeated
+ * @param localName this member's name
+ * @param advertised this member's advertised peer URLs
+ * @param scheme the peer URL scheme, which all members must share
  */
 public record InitialCluster(String text, String localName, List<NodeUrl> advertised, NodeUrl.Scheme scheme) {
 
-    /** Keeps a copy of the list. */
     public InitialCluster {
         advertised = List.copyOf(advertised);
     }
 
     /**
-     * The founding members. To be asked for only when the data directory is empty.
+     * Returns the initial members. Call only if the data directory is empty.
      *
-     * @return name to peer URLs (sorted, at least one), in the order given; no URL comes twice, all
-     *     have the scheme, and this member is among them with just the URLs that it advertises
-     * @throws ConfigException with status 1 when that is not so
+     * @return each member's sorted, non-empty peer URLs by name, in the configured order
+     * @throws ConfigException with exit status 1 unless all URLs are unique and use the same scheme, and this member is
+     *     listed with exactly its advertised URLs
      */
     public SequencedMap<String, List<NodeUrl>> peerUrlsByName() throws ConfigException {
         var members = withLocal();
@@ -43,12 +42,13 @@ public record InitialCluster(String text, String localName, List<NodeUrl> advert
     }
 
     /**
-     * All members of a cluster that runs already, with this one, which was added to it. To be asked for only when the data
-     * directory is empty. The URLs that this member advertises don't count: the cluster learned them when it was added.
+     * Returns the members of the running cluster that this member joins, including itself. Call only if the data
+     * directory is empty. The advertised URLs are not checked, because the cluster recorded this member's URLs when it
+     * was added.
      *
-     * @return name to peer URLs (sorted, at least one), in the order given; no URL comes twice, all have the scheme, and this
-     *     member is among them
-     * @throws ConfigException with status 1 when that is not so
+     * @return each member's sorted, non-empty peer URLs by name, in the configured order
+     * @throws ConfigException with exit status 1 unless all URLs are unique and use the same scheme, and this member is
+     *     listed
      */
     public SequencedMap<String, List<NodeUrl>> runningPeerUrlsByName() throws ConfigException {
         var members = withLocal();

@@ -1,6 +1,6 @@
 package io.e3fx.node.config;
 
-/** A text that a flag can't take. The message is the reason alone; the caller knows the flag. */
+/** A flag value is invalid. The message is only the reason; the caller adds the flag name. */
 final class InvalidValueException extends Exception {
     private static final long serialVersionUID = 1L;
 

@@ -10,35 +10,33 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The task of a process. */
+/** The action that the command line requests. */
 public sealed interface Invocation {
 
     /**
      * Run a member.
      *
-     * @param config all settings, checked
-     * @param warnings one sentence for the log for each setting that has no effect or deserves a look
+     * @param warnings a log message for each setting that has no effect or needs attention
      */
     record Run(NodeConfig config, List<String> warnings) implements Invocation {
-        /** Keeps a copy of the warnings. */
         public Run {
             warnings = List.copyOf(warnings);
         }
     }
 
-    /** Print {@link Usage#help()} on standard output and end with status 0. */
+    /** Print {@link Usage#help()} to standard output and exit with status 0. */
     record Help() implements Invocation {}
 
-    /** Print {@link Usage#version} on standard output and end with status 0. */
+    /** Print {@link Usage#version} to standard output and exit with status 0. */
     record Version() implements Invocation {}
 
     /**
-     * Reads what a process was started with: its command line, else what stands in variables, or a configuration file alone.
+     * Reads the settings from the command line and the environment, or only from the configuration file if one is
+     * given.
      *
-     * @param words the words after the program's name
-     * @param environment all variables; those that don't begin with {@code ETCD_} don't matter
-     * @return what is asked for
-     * @throws ConfigException when the settings can't be read or don't go together
+     * @param words the arguments after the program name
+     * @param environment all variables; only those starting with {@code ETCD_} are used
+     * @throws ConfigException if the settings are invalid or conflict
      */
     static Invocation of(List<String> words, Map<String, String> environment) throws ConfigException {
         FlagValues commandLine = CommandLine.read(words);

@@ -3,10 +3,9 @@ package io.e3fx.node.config;
 import java.util.List;
 
 /**
- * The content of a source of settings.
+ * The settings read from a source.
  *
- * @param settings the settings in it
- * @param warnings one sentence for the log for each thing in the source that deserves a look
+ * @param warnings a log message for each problem in the source that is not an error
  */
 record LoadedSettings(FlagValues settings, List<String> warnings) {
     LoadedSettings {

@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.util.LinkedHashSet;
 import java.util.List;
 
-/** Reads the flags about the log. */
+/** Builds the logging configuration from flags. */
 final class LogAssembly {
     private static final String DEFAULT = "default";
 
@@ -22,7 +22,7 @@ final class LogAssembly {
                 outputs(settings.value(outputs)));
     }
 
-    /** Checks the name of the logger. The log has one form, but a name that no etcd knows is a mistake. */
+    /** Validates {@code --logger}. The flag has no effect, but a name that etcd would reject is still an error. */
     private static void checkLogger(FlagValues settings) throws ConfigException {
         String logger = settings.value(OtherFlags.LOGGER);
         if (!logger.equals("capnslog") && !logger.equals("zap")) {
@@ -52,7 +52,7 @@ final class LogAssembly {
                 return new LogOutput.File(Path.of(name));
             }
         } catch (InvalidPathException _) {
-            // An impossible path counts as none.
+            // Reported below, like an empty path.
         }
         throw ConfigException.invalid("unknown log-output "
                 + FlagTexts.quote(name)

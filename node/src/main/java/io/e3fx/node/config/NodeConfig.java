@@ -7,28 +7,16 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * All settings of a member, checked. Immutable.
- *
- * @param name the member's name
- * @param urls where it listens and where it is reached
- * @param storage the places of its data
- * @param cluster how it takes part in a cluster
- * @param access its clients, and how it serves them
- * @param operation how its process behaves
- */
+/** The validated configuration of a member. Immutable. */
 public record NodeConfig(String name, Urls urls, Storage storage, Cluster cluster, Access access, Operation operation) {
 
     /**
-     * URLs, each list sorted, without doubles and with at least one. Those to listen on for peers are all http or all https;
-     * hosts to listen on are {@code localhost} or IP literals, so that nothing has to be resolved.
+     * The member's URLs. Each list is sorted, has no duplicates and, unless noted, is not empty. Peer listen URLs are
+     * either all http or all https. Listen hosts are {@code localhost} or IP literals, so that no name resolution is
+     * needed.
      *
-     * @param listenPeer where other members connect
-     * @param listenClient where clients connect
-     * @param advertisePeer the URLs that this member tells other members
-     * @param advertiseClient the URLs that it tells clients
-     * @param listenClientHttp where clients connect that do not use gRPC; may be empty
-     * @param listenMetrics where only metrics and health checks are served; may be empty
+     * @param listenClientHttp for clients that do not use gRPC; may be empty
+     * @param listenMetrics serve only metrics and health checks; may be empty
      */
     public record Urls(
             List<NodeUrl> listenPeer,
@@ -37,7 +25,6 @@ public record NodeConfig(String name, Urls urls, Storage storage, Cluster cluste
             List<NodeUrl> advertiseClient,
             List<NodeUrl> listenClientHttp,
             List<NodeUrl> listenMetrics) {
-        /** Keeps copies of the lists. */
         public Urls {
             listenPeer = List.copyOf(listenPeer);
             listenClient = List.copyOf(listenClient);
@@ -49,14 +36,14 @@ public record NodeConfig(String name, Urls urls, Storage storage, Cluster cluste
     }
 
     /**
-     * The places of the data.
+     * Storage settings.
      *
-     * @param dataDir the data directory; may be relative and needn't exist
-     * @param walDir where the log is, when it isn't inside the data directory
-     * @param snapshotCount entries between two snapshots, from 1 on
-     * @param keptSnapshots so many of the newest snapshots are kept, from 1 on
-     * @param initialSnapshot the file that a new cluster begins with, if any
-     * @param forcesNewCluster whether the data becomes that of a cluster of one member
+     * @param dataDir may be relative and need not exist
+     * @param walDir the Raft log directory, if it is outside the data directory
+     * @param snapshotCount the number of entries between snapshots, at least 1
+     * @param keptSnapshots the number of snapshots to retain, at least 1
+     * @param initialSnapshot the snapshot file from which to bootstrap a new cluster
+     * @param forcesNewCluster whether to turn the existing data into a single-member cluster
      */
     public record Storage(
             Path dataDir,
@@ -67,17 +54,18 @@ public record NodeConfig(String name, Urls urls, Storage storage, Cluster cluste
             boolean forcesNewCluster) {}
 
     /**
-     * How the member takes part in a cluster.
+     * Clustering settings.
      *
-     * @param initial the founding members, as they were given; see {@link InitialCluster#peerUrlsByName()}
-     * @param token the initial cluster token, part of every ID; may be empty
-     * @param state whether the cluster is there already when this member starts for the first time
-     * @param reconfiguration which changes of membership are taken
-     * @param heartbeatInterval time between two heartbeats, from 1 ms on
-     * @param electionTimeout time without one before an election begins, at least five heartbeats, at most 50 s
-     * @param maxLearners how many learners the cluster may have after this member adds one
-     * @param checkpointsLeases whether this member records the remaining TTL of leases while it leads
-     * @param corruptionChecks when it compares its data with that of its peers
+     * @param initial the initial members as configured; see {@link InitialCluster#peerUrlsByName()}
+     * @param token the initial cluster token, from which IDs are derived; may be empty
+     * @param state whether this member bootstraps or joins the cluster on its first start
+     * @param reconfiguration which membership changes are accepted
+     * @param heartbeatInterval at least 1 ms
+     * @param electionTimeout the time without a heartbeat before an election starts; at least five heartbeat intervals,
+     *     at most 50 s
+     * @param maxLearners the learner limit that this member enforces when it adds one
+     * @param checkpointsLeases whether this member records the remaining TTL of leases while it is the leader
+     * @param corruptionChecks when this member compares its data with its peers' data
      */
     public record Cluster(
             InitialCluster initial,
@@ -93,23 +81,19 @@ public record NodeConfig(String name, Urls urls, Storage storage, Cluster cluste
     /**
      * When members compare the hashes of their v3 keys.
      *
-     * @param atStart whether at each start but the first
-     * @param interval between the leader's checks of the current revision; zero for none
-     * @param compactionInterval between its checks of the last compaction; zero for none
+     * @param atStart whether to check on every restart
+     * @param interval the time between the leader's checks of the current revision; zero disables them
+     * @param compactionInterval the time between its checks of the last compaction; zero disables them
      */
     public record CorruptionChecks(boolean atStart, Duration interval, Duration compactionInterval) {}
 
     /**
-     * The clients of the member, and how it serves them.
+     * Settings for client access and TLS.
      *
-     * @param cors origins whose pages may send requests, lower-case, or {@code *} alone or among them
-     * @param hostWhitelist host names that requests may ask for, or {@code *} alone or among them
-     * @param clientTls how the https URLs among those to listen on for clients or metrics speak TLS; empty when there is none
-     * @param peerTls how members speak TLS with each other; empty when their URLs are http
-     * @param v2Api whether the v2 API is served
-     * @param v3Api how the v3 API is served
-     * @param grpc the settings of gRPC connections
-     * @param auth the settings of v3 logins
+     * @param cors the allowed origins, in lower case; may contain {@code *}
+     * @param hostWhitelist the allowed host names; may contain {@code *}
+     * @param clientTls for client and metrics listeners; empty if none of them uses TLS
+     * @param peerTls empty if the peer URLs are http
      * @param selfSigned the certificates to create before {@code clientTls} and {@code peerTls} are opened
      */
     public record Access(
@@ -122,7 +106,6 @@ public record NodeConfig(String name, Urls urls, Storage storage, Cluster cluste
             Grpc grpc,
             Auth auth,
             List<SelfSignedCertificate> selfSigned) {
-        /** Keeps copies of the lists. */
         public Access {
             cors = List.copyOf(cors);
             selfSigned = List.copyOf(selfSigned);
@@ -131,21 +114,21 @@ public record NodeConfig(String name, Urls urls, Storage storage, Cluster cluste
     }
 
     /**
-     * The settings of gRPC connections.
+     * gRPC connection settings.
      *
-     * @param maxStreams open calls on one connection, from 1 on
-     * @param keepaliveInterval the silence after which a client is pinged; zero for no pings
-     * @param keepaliveTimeout how long its response may take; zero for no pings
-     * @param keepaliveMinTime the shortest time between the pings of a client; zero for no limit
+     * @param maxStreams the maximum concurrent calls per connection, at least 1
+     * @param keepaliveInterval the idle time after which a client is pinged; zero disables pings
+     * @param keepaliveTimeout how long to wait for the ping response; zero disables pings
+     * @param keepaliveMinTime the minimum time between a client's pings; zero for no limit
      */
     public record Grpc(
             int maxStreams, Duration keepaliveInterval, Duration keepaliveTimeout, Duration keepaliveMinTime) {}
 
     /**
-     * The settings of v3 logins.
+     * v3 authentication settings.
      *
-     * @param simpleTokenTtl the time after its last use at which a simple token expires
-     * @param bcryptCost of new passwords, 4 to 31
+     * @param simpleTokenTtl how long a simple token stays valid after its last use
+     * @param bcryptCost the cost for hashing new passwords, 4 to 31
      * @param jwt empty for simple tokens
      */
     public record Auth(Duration simpleTokenTtl, int bcryptCost, Optional<Jwt> jwt) {}
@@ -160,30 +143,27 @@ public record NodeConfig(String name, Urls urls, Storage storage, Cluster cluste
      */
     public record Jwt(String method, Optional<Path> publicKey, Optional<Path> privateKey, Duration ttl) {}
 
-    /** Which changes of membership are taken. */
+    /** Which membership changes are accepted. */
     public enum Reconfiguration {
-        /** Only changes that keep the quorum safe. */
+        /** Only changes that do not risk quorum loss. */
         STRICT,
-        /** All. */
         ANY
     }
 
     /** Whether the v2 API is served. */
     public enum V2Api {
-        /** The API is served. */
         SERVED,
-        /** Requests for it are answered with 404. */
+        /** v2 requests get a 404 response. */
         OFF
     }
 
     /**
-     * How the v3 API is served.
+     * v3 API settings.
      *
-     * @param gateway whether as JSON, too
-     * @param maxTxnOps how long each list of a transaction may be
-     * @param maxRequestBytes the configured limit of a request, which may exceed what the member supports
-     * @param quotaBytes how much room keys and history may take; 0 for all that there is
-     * @param retention how much history is kept
+     * @param maxTxnOps the maximum length of each list in a transaction
+     * @param maxRequestBytes the configured request size limit, which may exceed what the member supports
+     * @param quotaBytes the quota for keys and history; 0 derives it from the heap
+     * @param retention how much history is retained
      * @param progressInterval the time between progress notifications to an idle watcher
      */
     public record V3Api(
@@ -196,37 +176,32 @@ public record NodeConfig(String name, Urls urls, Storage storage, Cluster cluste
 
     /** Whether the v3 API is served as JSON. */
     public enum Gateway {
-        /** The gateway is served. */
         SERVED,
-        /** The v3 API is served over gRPC alone. */
+        /** The v3 API is served only over gRPC. */
         OFF
     }
 
     /**
-     * How the process behaves.
+     * Process settings.
      *
-     * @param standardInput whether it ends with its standard input
-     * @param faultOrders whether it may be told to make things go wrong
-     * @param logging what it logs, and where
+     * @param standardInput whether the process exits when standard input closes
+     * @param faultOrders whether fault injection is allowed
      */
     public record Operation(StandardInput standardInput, FaultOrders faultOrders, Logging logging) {}
 
     /** Whether faults may be injected. */
     public enum FaultOrders {
-        /** They may. */
         TAKEN,
-        /** They may not. */
         REFUSED
     }
 
     /**
-     * The log.
+     * Logging settings.
      *
-     * @param level the least severe lines that it has
-     * @param outputs each line goes to all of them; at least one, each once
+     * @param level the minimum severity that is logged
+     * @param outputs each receives every line; not empty and without duplicates
      */
     public record Logging(LogLevel level, List<LogOutput> outputs) {
-        /** Keeps a copy of the list. */
         public Logging {
             outputs = List.copyOf(outputs);
             if (outputs.isEmpty()) {
@@ -235,11 +210,11 @@ public record NodeConfig(String name, Urls urls, Storage storage, Cluster cluste
         }
     }
 
-    /** The level: the log has its lines, and those of the levels behind it. */
+    /** Log levels, in order of increasing severity. */
     public enum LogLevel {
-        /** Lines for the search of a fault. */
+        /** Details for troubleshooting. */
         DEBUG,
-        /** Changes of life. */
+        /** Lifecycle events. */
         INFO,
         /** Problems that an operator should look at. */
         WARN,
@@ -247,33 +222,27 @@ public record NodeConfig(String name, Urls urls, Storage storage, Cluster cluste
         ERROR
     }
 
-    /** A place that the log goes to. */
+    /** A log destination. */
     public sealed interface LogOutput {
-        /** The streams that a process begins with. */
+        /** The standard streams. */
         enum Standard implements LogOutput {
-            /** Standard error. */
             ERROR,
-            /** Standard output. */
             OUTPUT
         }
 
-        /**
-         * The end of a file, which is made when it is missing.
-         *
-         * @param path the file
-         */
+        /** A file to append to, created if it does not exist. */
         record File(Path path) implements LogOutput {}
     }
 
-    /** The meaning of the end of standard input. */
+    /** What the process does when standard input closes. */
     public sealed interface StandardInput {
-        /** Nothing: it is never looked at. */
+        /** Standard input is never read. */
         record Ignored() implements StandardInput {}
 
         /**
-         * The starter of this node is gone, and the node ends, too.
+         * The node exits, because its parent process is gone.
          *
-         * @param unless the node stays while this file exists
+         * @param unless the node keeps running while this file exists
          */
         record EndsNode(Optional<Path> unless) implements StandardInput {}
     }

@@ -8,24 +8,21 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * An address where a member listens, or where others reach it: scheme, host and port, nothing behind them. Not a {@link
- * java.net.URI}, which has no host for names with an underscore, as container networks have them. Ordered by {@link #text()}.
+ * A listen or advertise URL, with only a scheme, host and port. Not a {@link java.net.URI}, which cannot parse host
+ * names with underscores, as used in container networks. Ordered by {@link #text()}.
  *
- * @param scheme the scheme
- * @param host a name or an IP literal without brackets, in the case it was given; may be empty. Without a port, a socket's path
+ * @param host a name or an IP literal without brackets, in its original case; may be empty. If there is no port, a
+ *     socket path
  * @param port 0 to 65535, or -1 for a socket whose path does not have the form host:port
  */
 public record NodeUrl(Scheme scheme, String host, int port) implements Comparable<NodeUrl> {
 
-    /** The scheme of a URL. */
     public enum Scheme {
-        /** Plain text. */
         HTTP,
-        /** TLS. */
         HTTPS,
-        /** A local socket. */
+        /** A Unix domain socket. */
         UNIX,
-        /** TLS over a local socket. */
+        /** TLS over a Unix domain socket. */
         UNIXS;
 
         /** {@return whether the URL names a Unix domain socket} */
@@ -38,7 +35,7 @@ public record NodeUrl(Scheme scheme, String host, int port) implements Comparabl
             return this == HTTPS || this == UNIXS;
         }
 
-        /** {@return the scheme as it is written} */
+        /** {@return the scheme as written in a URL} */
         public String text() {
             return name().toLowerCase(Locale.ROOT);
         }
@@ -54,9 +51,9 @@ public record NodeUrl(Scheme scheme, String host, int port) implements Comparabl
     private static final int NO_PORT = -1;
 
     /**
-     * Refuses what can't be.
+     * Validates the port.
      *
-     * @throws IllegalArgumentException when the port is outside 0 to 65535
+     * @throws IllegalArgumentException if the port is out of range
      */
     public NodeUrl {
         if (port < (scheme.isSocket() ? NO_PORT : 0) || port > MAX_PORT) {
@@ -64,7 +61,7 @@ public record NodeUrl(Scheme scheme, String host, int port) implements Comparabl
         }
     }
 
-    /** Reads a URL as etcd does, blanks around it ignored; the reasons are etcd's. */
+    /** Parses a URL with etcd's rules and error messages, ignoring surrounding whitespace. */
     static NodeUrl parse(String given) throws InvalidValueException {
         String text = given.strip();
         if (text.chars().anyMatch(Character::isISOControl)) {

@@ -6,10 +6,10 @@ import io.e3fx.node.config.Flag.Treatment.WithoutEffect;
 import java.util.List;
 
 /**
- * The flags of etcd that have no effect here. Flags about security, membership or durability are refused, so that no user
- * relies on them in vain; flags about tuning are accepted with a warning, so that command lines carry over. {@link
- * OtherVersions} has harmless flags that etcd 3.4 lacks. A flag that is built moves to {@link Flags}, and {@link
- * ConfigAssembly} reads it.
+ * The etcd flags that have no effect here. Flags for security, membership or durability are rejected, so that users do
+ * not rely on them. Tuning flags are accepted with a warning, so that existing command lines work. {@link
+ * OtherVersions} has harmless flags that etcd 3.4 lacks. To implement a flag, move it to {@link Flags} and read it in
+ * {@link ConfigAssembly}.
  */
 final class OtherFlags {
     private static final Treatment PEER_ADDRESS =

@@ -4,7 +4,10 @@ import io.e3fx.node.config.Flag.Treatment.OfAnotherVersion;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The flags that etcd 3.4 does not have, or takes and does nothing with, so that files and command lines for others carry over. */
+/**
+ * Flags that etcd 3.4 lacks or ignores. They are accepted so that files and command lines written for other versions
+ * work.
+ */
 final class OtherVersions {
     private static final String SWITCHES = """
             cluster-active-size cluster-remove-delay cluster-sync-interval config discovery-insecure-skip-tls-verify

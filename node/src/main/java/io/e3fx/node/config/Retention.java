@@ -2,17 +2,17 @@ package io.e3fx.node.config;
 
 import java.time.Duration;
 
-/** How much of the v3 keys' history is kept; the rest is compacted by the leader. */
+/** How much v3 history is retained. The leader compacts the rest. */
 public sealed interface Retention {
     /** The whole history, until a client compacts. */
     record Everything() implements Retention {}
 
-    /** The newest revisions, as many as that, from 1 on. */
+    /** The latest {@code count} revisions, at least 1. */
     record Revisions(long count) implements Retention {}
 
-    /** The history of this time, which is above zero. */
+    /** The history of the most recent period, whose length must be positive. */
     record Period(Duration length) implements Retention {}
 
-    /** As {@code atMost}, but less when the history would fill the quota. */
+    /** Like {@code atMost}, but retains less if the history would fill the quota. */
     record WithinQuota(Retention atMost) implements Retention {}
 }

@@ -12,11 +12,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Reads the flags about TLS. It does not look whether the files exist. */
+/** Builds the TLS settings from flags, without checking that the files exist. */
 final class TlsAssembly {
     private TlsAssembly() {}
 
-    /** The files for clients; empty when no URL to listen on is https. */
+    /** Returns the client TLS settings; empty if no listen URL uses TLS. */
     static Optional<TlsSettings> client(FlagValues settings, List<NodeUrl> listen, Optional<SelfSignedCertificate> own)
             throws ConfigException {
         Optional<NodeUrl> secure = secure(listen);
@@ -41,7 +41,7 @@ final class TlsAssembly {
                 new TlsSettings(certificate, key, clients, settings.value(TlsFlags.CIPHER_SUITES), versions(settings)));
     }
 
-    /** The files for other members; empty when the URLs to listen on, which are all of one scheme, are http. */
+    /** Returns the peer TLS settings; empty if the listen URLs, which all have the same scheme, are http. */
     static Optional<TlsSettings> peer(FlagValues settings, List<NodeUrl> listen, Optional<SelfSignedCertificate> own)
             throws ConfigException {
         Optional<NodeUrl> secure = secure(listen);
@@ -88,7 +88,7 @@ final class TlsAssembly {
         return isWanted ? selfSigned(settings, dataDir.resolve("fixtures", "client"), listen) : Optional.empty();
     }
 
-    /** The same for --peer-auto-tls. */
+    /** The certificate that --peer-auto-tls asks for; empty if no URL needs one, or if files are given. */
     static Optional<SelfSignedCertificate> selfSignedForPeers(FlagValues settings, Path dataDir, List<NodeUrl> listen) {
         boolean isWanted = settings.value(TlsFlags.PEER_AUTO_TLS)
                 && settings.isDefault(TlsFlags.PEER_CERT_FILE)
@@ -117,7 +117,7 @@ final class TlsAssembly {
         return only12 ? Versions.ONLY_1_2 : Versions.BOTH;
     }
 
-    /** One sentence for each thing that was given for TLS and doesn't count. */
+    /** Returns a warning for each TLS setting that is ignored. */
     static List<String> warnings(FlagValues settings) {
         var warnings = new ArrayList<String>();
         warnings.addAll(ignored(
@@ -153,7 +153,7 @@ final class TlsAssembly {
         return warnings;
     }
 
-    /** The settings of one port that doesn't speak TLS. */
+    /** The client or peer TLS flags that are ignored for a plain HTTP URL. */
     private record Port(String kind, String filesText, List<Flag<Path>> files, Flag<Boolean> certAuth) {}
 
     private static List<String> ignored(FlagValues settings, List<NodeUrl> listen, Port port) {

@@ -6,7 +6,7 @@ import io.e3fx.node.config.Flag.Treatment.Used;
 import java.nio.file.Path;
 import java.util.List;
 
-/** The flags about TLS that have an effect. */
+/** The supported TLS flags. */
 final class TlsFlags {
     static final Flag<Path> CERT_FILE =
             path("cert-file", "Server certificate for client connections, in PEM format; required for https.");
@@ -103,7 +103,7 @@ final class TlsFlags {
             new Used(
                     SECURITY, "Validity of self-signed certificates in years; an expired one is replaced at startup."));
 
-    /** All of them, in the order of the help. */
+    /** All TLS flags, in help order. */
     static final List<Flag<?>> ALL = List.of(
             CERT_FILE,
             KEY_FILE,

@@ -8,14 +8,14 @@ import io.e3fx.node.config.Flag.Treatment.WithoutEffect;
 
 /** The texts of {@code --help} and {@code --version}. */
 public final class Usage {
-    /** How a user starts a node. */
+    /** The command that starts a node. */
     static final String COMMAND = "e3fx node";
 
     private static final int WIDTH = 80;
 
     private Usage() {}
 
-    /** {@return all flags, those that have an effect with their defaults; ends with a line break} */
+    /** {@return the help text, with the defaults of supported flags and a trailing newline} */
     public static String help() {
         var help = new StringBuilder("Usage:\n\n  ")
                 .append(COMMAND)
@@ -58,13 +58,7 @@ public final class Usage {
         help.append(line).append('\n');
     }
 
-    /**
-     * The versions, that of the API first because scripts look there.
-     *
-     * @param etcdVersion the release of etcd that this program says it is
-     * @param productVersion the version of this program
-     * @return two lines, each with a line break
-     */
+    /** Returns two newline-terminated version lines. The etcd version comes first, because scripts expect it there. */
     public static String version(String etcdVersion, String productVersion) {
         return "etcd Version: %s\ne3fx Version: %s\n".formatted(etcdVersion, productVersion);
     }

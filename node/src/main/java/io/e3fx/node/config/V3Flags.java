@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** The flags of the v3 API that have an effect, and what they say together. */
+/** Defines the supported v3 API flags and builds the v3 settings from them. */
 final class V3Flags {
     static final Flag<Boolean> GATEWAY = used(
             "enable-grpc-gateway",
@@ -136,7 +136,7 @@ final class V3Flags {
         }
     }
 
-    /** Hours, or a duration with units; saturates at the 292 years that nanoseconds can count. */
+    /** Parses a number of hours or a duration with units. Saturates at 292 years, the limit of 64-bit nanoseconds. */
     static Optional<Duration> period(String text) {
         return Durations.parse(NUMBER.matcher(text).matches() ? text + "h" : text)
                 .filter(period -> !period.isNegative());

@@ -22,15 +22,12 @@ import org.snakeyaml.engine.v2.parser.ParserImpl;
 import org.snakeyaml.engine.v2.scanner.StreamReader;
 import org.snakeyaml.engine.v2.schema.CoreSchema;
 
-/**
- * A YAML file as the nodes that are written in it: nothing is built from them, so that a tag means nothing and an alias is a
- * reference, never a copy.
- */
+/** The node tree of a YAML file. No objects are constructed, so tags have no effect and aliases are never expanded. */
 final class YamlNodes {
-    /** Far above any list of members. */
+    /** Far more than any member list needs. */
     static final int MAX_BYTES = 256 * 1024;
 
-    /** How deep a file may be nested: a setting needs three levels, and the reader calls itself for each. */
+    /** Settings need three levels of nesting, and the reader recurses once per level. */
     static final int MAX_DEPTH = 16;
 
     private final Path path;
@@ -44,13 +41,12 @@ final class YamlNodes {
     /**
      * Reads a file.
      *
-     * @throws ConfigException with status 1 when it can't be read, is too long, or isn't one YAML document in UTF-8
+     * @throws ConfigException with exit status 1 if it is unreadable, too large, or not a single UTF-8 YAML document
      */
     static YamlNodes read(Path path) throws ConfigException {
         return parse(path, contents(path));
     }
 
-    /** Reads what is in a file. */
     static YamlNodes parse(Path path, String contents) throws ConfigException {
         LoadSettings settings = LoadSettings.builder()
                 .setSchema(new CoreSchema())
@@ -71,7 +67,7 @@ final class YamlNodes {
         }
     }
 
-    /** The node at the top; none in an empty file. */
+    /** Returns the root node, or empty if the file is empty. */
     Optional<Node> top() {
         return top;
     }
@@ -80,7 +76,7 @@ final class YamlNodes {
         return path;
     }
 
-    /** The exception for a problem at a node. */
+    /** Creates an error that includes the node's line number. */
     ConfigException wrong(Node node, String message) {
         return invalid(path, line(node.getStartMark()) + message);
     }
@@ -110,7 +106,7 @@ final class YamlNodes {
         return ConfigException.invalid(path + ": " + message + ".");
     }
 
-    /** Ends at a depth that no thread's stack minds. */
+    /** Limits the nesting depth to prevent a stack overflow. */
     private static final class ShallowParser implements Parser {
         private final Parser parser;
         private int depth;

@@ -1,9 +1,9 @@
 package io.e3fx.node.faults;
 
-/** Which calls. An answer shares the fate of its request. */
+/** The direction of the peer calls that a fault affects. A response is treated like its request. */
 public enum Direction {
-    /** The calls of other members to this one. */
+    /** Calls from other members to this member. */
     IN,
-    /** The calls of this member to others. */
+    /** Calls from this member to other members. */
     OUT
 }

@@ -5,14 +5,13 @@ import java.time.Duration;
 /** The effect of a fault on a message. */
 public sealed interface Effect {
     /**
-     * The message is lost, and so is its connection: when the fault has ended the call breaks, as after a network that was
-     * away.
+     * The message is lost, along with its connection. When the fault ends, the call fails, as after a network outage.
      */
     record Drop() implements Effect {}
 
-    /** The message takes so much longer; the order stays. */
+    /** The message is delayed; message order is preserved. */
     record Delay(Duration by) implements Effect {}
 
-    /** The call fails at once, as if nobody listened. */
+    /** The call fails immediately, like a refused connection. */
     record Refuse() implements Effect {}
 }

@@ -5,14 +5,12 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * One fault of the traffic between members.
+ * A fault injected into peer traffic.
  *
- * @param peer the member at the other end; empty for all of them
- * @param directions of which calls; at least one
- * @param effect what happens to them
+ * @param peer the affected peer; empty for all peers
+ * @param directions must not be empty
  */
 public record Fault(Optional<MemberId> peer, Set<Direction> directions, Effect effect) {
-    /** Checks that there is a direction. */
     public Fault {
         directions = Set.copyOf(directions);
         if (directions.isEmpty()) {

@@ -1,9 +1,9 @@
 package io.e3fx.node.faults;
 
 /**
- * The faults on purpose of a member that was started with {@code --fault-injection}.
+ * The fault injection controls of a member that was started with {@code --fault-injection}.
  *
- * @param traffic the calls between members
- * @param clock stamps requests
+ * @param traffic the faults in peer traffic
+ * @param clock the clock that timestamps requests
  */
 public record FaultInjection(Faults traffic, ShiftedClock clock) {}

@@ -8,40 +8,35 @@ import java.util.Optional;
 import java.util.function.LongSupplier;
 
 /**
- * The present faults of the traffic between members. Each ends by itself, so that none is forgotten. Thread-safe; never
- * blocks.
+ * The active faults in peer traffic. Each fault expires automatically, so that it cannot be left on by accident.
+ * Thread-safe and non-blocking.
  */
 public final class Faults {
-    /** How many at a time: each message is held against each. */
+    /** The maximum number of active faults; every message is checked against all of them. */
     public static final int MOST = 64;
 
-    /** How long one may last. */
+    /** The maximum duration of a fault. */
     public static final Duration LONGEST = Duration.ofHours(1);
 
     private record Timed(Fault fault, long endNanos) {}
 
-    /**
-     * A present fault.
-     *
-     * @param fault which
-     * @param remaining until it ends by itself
-     */
+    /** An active fault and the time until it expires. */
     public record Active(Fault fault, Duration remaining) {}
 
     private final LongSupplier nanoTime;
     private volatile List<Timed> faults = List.of();
 
-    /** Creates it without faults; {@code nanoTime} is a monotonic clock, such as {@link System#nanoTime}. */
+    /** Starts without faults. {@code nanoTime} must be monotonic, such as {@link System#nanoTime}. */
     public Faults(LongSupplier nanoTime) {
         this.nanoTime = nanoTime;
     }
 
     /**
-     * Begins a fault beside those that are in force; the same one again only gets a new end.
+     * Activates a fault, or resets its duration if it is already active.
      *
-     * @param lasting positive, up to {@link #LONGEST}
-     * @return false when there are {@link #MOST} already
-     * @throws IllegalArgumentException when it would last too long or not at all
+     * @param lasting positive, at most {@link #LONGEST}
+     * @return false if {@link #MOST} faults are already active
+     * @throws IllegalArgumentException if the duration is out of range
      */
     public synchronized boolean begin(Fault fault, Duration lasting) {
         if (!lasting.isPositive() || lasting.compareTo(LONGEST) > 0) {
@@ -57,12 +52,12 @@ public final class Faults {
         return true;
     }
 
-    /** Ends all. */
+    /** Clears all faults. */
     public synchronized void heal() {
         faults = List.of();
     }
 
-    /** The present faults, in the order in which they began. */
+    /** Returns the active faults, oldest first. */
     public List<Active> active() {
         long now = nanoTime.getAsLong();
         return inForce().stream()
@@ -71,9 +66,10 @@ public final class Faults {
     }
 
     /**
-     * The effect on a message now. A refusal counts more than a loss, and a loss more than a delay; delays add up.
+     * Returns the current effect on a message. Refusing takes precedence over dropping, and dropping over delaying;
+     * delays add up.
      *
-     * @param peer the other end; empty when it is not known: then only faults with every member count
+     * @param peer empty if unknown, in which case only faults for all peers apply
      */
     public Optional<Effect> on(Optional<MemberId> peer, Direction direction) {
         if (faults.isEmpty()) {

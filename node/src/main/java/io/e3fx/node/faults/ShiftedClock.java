@@ -4,23 +4,23 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 
-/** A wall clock that goes wrong by as much as is asked for. Monotonic time is not its business. Thread-safe. */
+/** A wall clock with an adjustable skew. Does not affect monotonic time. Thread-safe. */
 public final class ShiftedClock implements InstantSource {
-    /** Either way. */
+    /** The maximum skew in either direction. */
     public static final Duration MOST = Duration.ofDays(366);
 
     private final InstantSource right;
     private volatile Duration shift = Duration.ZERO;
 
-    /** Not shifted yet. */
+    /** Starts with no skew. */
     public ShiftedClock(InstantSource right) {
         this.right = right;
     }
 
     /**
-     * Goes wrong by this much from now on; zero for not at all.
+     * Sets the skew; zero removes it.
      *
-     * @throws IllegalArgumentException beyond {@link #MOST}
+     * @throws IllegalArgumentException if the skew exceeds {@link #MOST}
      */
     public void shiftBy(Duration by) {
         if (by.abs().compareTo(MOST) > 0) {
@@ -29,7 +29,7 @@ public final class ShiftedClock implements InstantSource {
         shift = by;
     }
 
-    /** {@return by how much it is wrong; positive: it is ahead} */
+    /** {@return the skew, which is positive if this clock is ahead} */
     public Duration shift() {
         return shift;
     }

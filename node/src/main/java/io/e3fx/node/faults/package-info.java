@@ -1,4 +1,4 @@
-/** Faults on purpose, in the calls between members and in the wall clock. Pure but for its clocks. */
+/** Fault injection for peer traffic and the wall clock. Performs no I/O apart from reading clocks. */
 @NullMarked
 package io.e3fx.node.faults;
 

@@ -14,18 +14,21 @@ import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 
 /**
- * The ends of leases. A lease has its whole time, or that of its checkpoint, from the moment at which it is first seen here, and
- * again when its time has begun anew in the log. Time counts only while this process runs: no client could renew a lease while the
- * machine slept, and some systems' clocks go on then. Thread-safe.
+ * Tracks lease deadlines. A lease gets its full TTL, or its checkpointed remaining TTL, when it is first seen and
+ * whenever a log entry restarts it. Process pauses are not counted: no client can renew a lease while the machine
+ * sleeps, but the clock keeps running on some systems. Thread-safe.
  */
 final class Deadlines {
     /** The clock is read twice a second, so a longer gap was a pause of this process. */
     static final Duration MOST_GAP = Duration.ofSeconds(2);
 
-    /** Revoked together: as many a second as in etcd, so that the rest gets its turn. */
+    /**
+     * The maximum number of leases revoked per batch. Matches etcd's rate limit, so that other requests are not
+     * starved.
+     */
     static final int PORTION_LEASES = 500;
 
-    /** A portion ends with the lease that passes this, as each key takes some 10 µs of the apply thread. */
+    /** A batch is closed once it reaches this many keys, because each key takes about 10 µs on the apply thread. */
     static final int PORTION_KEYS = 2000;
 
     private final LongSupplier nanoTime;
@@ -36,11 +39,6 @@ final class Deadlines {
     private long lastLookNanos;
     private long pausedNanos;
 
-    /**
-     * Creates it without leases.
-     *
-     * @param nanoTime a monotonic clock
-     */
     Deadlines(LongSupplier nanoTime) {
         this.nanoTime = nanoTime;
         this.lastLookNanos = nanoTime.getAsLong();
@@ -50,11 +48,11 @@ final class Deadlines {
 
     private enum Phase {
         RUNNING,
-        /** Its revocation may be under way. */
+        /** Expired; the revocation may be in progress. */
         OVER
     }
 
-    /** Begins the time of new leases, and forgets those that are gone. */
+    /** Starts the timers of new leases and drops those of revoked leases. */
     synchronized void follow(V3Leases leases) {
         long now = now();
         if (leases.starts() != seenStarts) {
@@ -67,9 +65,9 @@ final class Deadlines {
     }
 
     /**
-     * Gives a lease its whole time again.
+     * Resets a lease to its full TTL.
      *
-     * @return false if it stays as it is, because its time is over
+     * @return false if the lease is already marked as expired
      */
     synchronized boolean renew(V3Leases leases, V3Lease lease) {
         long now = now();
@@ -81,13 +79,13 @@ final class Deadlines {
         return isRunning;
     }
 
-    /** The time that a lease has left, never less than none. */
+    /** Returns the remaining TTL, which is never negative. */
     synchronized Duration left(V3Leases leases, V3Lease lease) {
         long now = now();
         return Duration.ofNanos(Math.max(0, current(leases, lease, now).endNanos() - now));
     }
 
-    /** A portion of the leases whose time is over; it stays so for them. */
+    /** Returns a batch of expired leases, and marks them so that they can no longer be renewed. */
     synchronized List<V3Leases.Run> over(V3Leases leases) {
         long now = now();
         List<V3Leases.Run> over = new ArrayList<>();
@@ -112,9 +110,9 @@ final class Deadlines {
     }
 
     /**
-     * Checkpoints for a portion of the leases that a new leader would extend by {@code interval} or more.
+     * Returns checkpoints for a batch of the leases that a new leader would extend by {@code interval} or more.
      *
-     * @param selected gets the ID of each before that lease can be renewed again
+     * @param selected receives each lease's ID before that lease can be renewed again
      */
     synchronized List<V3Leases.Checkpoint> checkpoints(V3Leases leases, Duration interval, LongConsumer selected) {
         long now = now();
@@ -132,7 +130,10 @@ final class Deadlines {
         return due;
     }
 
-    /** The deadline of a lease, which begins now if this time of it is not known yet. A stale state starts nothing. */
+    /**
+     * Returns a lease's deadline, starting the timer if the lease is new or was restarted. A stale state never restarts
+     * a timer.
+     */
     private Deadline current(V3Leases leases, V3Lease lease, long now) {
         Deadline known = byLease.get(lease.id());
         if (known != null && known.start() >= leases.start(lease)) {

@@ -20,8 +20,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
 
 /**
- * The leader's part in leases; that of another member answers with {@link NotCommittedException}. A new leader begins the time of all
- * leases anew by an entry of the log, behind which nothing counts that an earlier leader has found over. Thread-safe.
+ * Tracks lease TTLs on the leader; on other members, requests fail with {@link NotCommittedException}. A new leader
+ * restarts all lease timers with a log entry, which invalidates any expirations still in flight from earlier leaders.
+ * Thread-safe.
  */
 public final class Lessor implements LeaseTimes {
     /** As in etcd, where it cannot be configured either. */
@@ -31,15 +32,16 @@ public final class Lessor implements LeaseTimes {
     private final InstantSource clock;
     private final Deadlines deadlines;
 
-    /** The term in which this member leads and counts; 0 for none. */
+    /** The term in which this member tracks TTLs as the leader; 0 if none. */
     private volatile long term;
 
     private volatile CompletableFuture<?> proposed = CompletableFuture.completedFuture(null);
     private volatile CompletableFuture<?> checkpointing = CompletableFuture.completedFuture(null);
 
     /**
-     * The leases that have, or may still get, a checkpoint of this member, with the number of the proposal. Its lock orders the
-     * proposals: those of one member are applied in order or not at all, so no checkpoint overtakes the entry that clears it.
+     * The proposal number for each lease with an applied or pending checkpoint from this member. This map's lock orders
+     * the proposals. A member's proposals are applied in order or not at all, so a checkpoint never overtakes the entry
+     * that clears it.
      */
     private final Map<Long, Long> checkpointed = new ConcurrentHashMap<>();
 
@@ -47,10 +49,10 @@ public final class Lessor implements LeaseTimes {
     private long checkpointProposals;
 
     /**
-     * Counts nothing before the first {@link #tick}.
+     * Creates a lessor that is idle until the first {@link #tick}.
      *
-     * @param clock stamps what is proposed
-     * @param nanoTime a monotonic clock, which tells when leases end
+     * @param clock timestamps the proposals
+     * @param nanoTime the monotonic clock for lease deadlines
      */
     public Lessor(Consensus consensus, InstantSource clock, LongSupplier nanoTime) {
         this.consensus = consensus;
@@ -58,11 +60,14 @@ public final class Lessor implements LeaseTimes {
         this.deadlines = new Deadlines(nanoTime);
     }
 
-    /** Proposes what is due, if this member leads. Must be called every half a second, never two at a time. */
+    /**
+     * Proposes due lease restarts and expirations if this member is the leader. Must be called every 500 ms, never
+     * concurrently.
+     */
     public void tick() {
         Leadership leadership = consensus.leadership();
         Applied applied = consensus.applied();
-        // Until then entries of earlier terms may be missing.
+        // Until an entry of the current term is applied, entries of earlier terms may be missing.
         boolean leads = leadership.role() == Leadership.Role.LEADER && applied.raftTerm() == leadership.raftTerm();
         if (!leads) {
             return;
@@ -124,7 +129,7 @@ public final class Lessor implements LeaseTimes {
 
     @Override
     public CompletableFuture<Optional<Duration>> renew(long id) {
-        // At once, for the proof may take longer than the lease has left.
+        // Renew first, because confirming leadership may take longer than the remaining TTL.
         V3Leases known = consensus.applied().state().v3().leases();
         Optional.ofNullable(known.byId().get(id)).ifPresent(lease -> deadlines.renew(known, lease));
         return leases().thenCompose(leases -> {
@@ -151,7 +156,7 @@ public final class Lessor implements LeaseTimes {
         }
     }
 
-    /** The client must not be told that the lease is gone as long as it sees its keys. */
+    /** Waits for the revocation: a lease must not be reported as gone while its keys are still visible. */
     private CompletableFuture<Optional<Duration>> revoked(long id) {
         return proposed.thenCompose(
                 _ -> consensus.applied().state().v3().leases().byId().containsKey(id)
@@ -165,12 +170,12 @@ public final class Lessor implements LeaseTimes {
                 Optional.ofNullable(leases.byId().get(id)).map(lease -> deadlines.left(leases, lease)));
     }
 
-    /** All leases that were granted before this call, once it is certain that no other member counts their time. */
+    /** Returns all leases granted before this call, after confirming that no other member is tracking their TTLs. */
     private CompletableFuture<V3Leases> leases() {
         return consensus
                 .readBarrier()
                 .thenCompose(applied ->
-                        // A later leader would have put entries of its term before what was read.
+                        // With a newer leader, the barrier would have returned a later term.
                         applied.raftTerm() == term
                                 ? CompletableFuture.completedFuture(
                                         // The state of the barrier may lack checkpoints from before this term began.

@@ -1,6 +1,6 @@
 /**
- * The time of the v3 API's leases. The log says which leases there are, and the leader alone when they end: it counts down in
- * its memory, and revokes through the log what is over.
+ * Expiry of v3 leases. The set of leases is replicated, but only the leader tracks their deadlines, in memory. It
+ * revokes expired leases through the log.
  */
 @NullMarked
 package io.e3fx.node.lease;

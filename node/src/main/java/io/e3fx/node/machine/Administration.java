@@ -5,35 +5,33 @@ import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * The operations of a member beyond etcd's API. Thread-safe; nothing here blocks. Code that continues a future must not
- * block, either.
+ * Administrative operations outside etcd's API. Thread-safe and non-blocking; callbacks on the returned futures must
+ * not block either.
  */
 public interface Administration {
-    /** How the consensus stands. */
     RaftDetails details();
 
     /**
-     * Makes a member leader. No answered write is lost, and writes that come meanwhile wait.
+     * Transfers leadership. No acknowledged write is lost, and writes that arrive during the transfer wait.
      *
-     * <p>Completes when that member leads and this one has reached it; at the latest after the request timeout. Fails with
-     * {@link NotPossibleException} when that member could not be made leader, and with {@link
-     * java.util.concurrent.TimeoutException} when it is not known whether it was.
+     * <p>Completes when the target is the leader and this member has contacted it, within the request timeout. Fails
+     * with {@link NotPossibleException} if the transfer failed, and with {@link java.util.concurrent.TimeoutException}
+     * if the outcome is unknown.
      *
-     * @param member a voter of the cluster
+     * @param member the target, which must be a voter
      */
     CompletableFuture<Leadership> makeLeader(MemberId member);
 
     /**
-     * Takes a snapshot of this member's state. Completes when it is on the disk; fails with {@link java.io.IOException} when that
-     * refuses.
+     * Takes a snapshot of this member's state. Completes when it is on disk, or fails with {@link java.io.IOException}.
      */
     CompletableFuture<Snapshot> takeSnapshot();
 
     /**
-     * A snapshot on the disk.
+     * A snapshot on disk.
      *
-     * @param raftIndex of the newest entry in it
-     * @param file where it is until it makes way for newer ones
+     * @param raftIndex the index of the last included entry
+     * @param file exists until newer snapshots replace it
      */
     record Snapshot(long raftIndex, Path file) {}
 }

@@ -23,15 +23,16 @@ import java.util.Optional;
 import org.pcollections.TreePMap;
 
 /**
- * The form of a snapshot: one {@link Applied}, then a SHA-256 of all before it. A function of the state alone, so those
- * of two members at the same raftIndex are equal to the byte. Streams; the whole is never in memory.
+ * The snapshot encoding: one {@link Applied} followed by a SHA-256 of the preceding bytes. It is deterministic, so
+ * snapshots of different members at the same Raft index are byte-identical. Snapshots are streamed, never buffered in
+ * full.
  */
 public final class AppliedCodec {
     private static final byte[] MAGIC = {'e', '3', 'f', 'x', '-', 's', 'n', 'a', 'p'};
 
     private AppliedCodec() {}
 
-    /** Writes a snapshot to {@code target}, which is flushed but neither forced nor closed. */
+    /** Writes a snapshot to {@code target}, which is flushed but neither synced nor closed. */
     public static void write(Applied applied, OutputStream target) throws IOException {
         DigestOutputStream digested =
                 new DigestOutputStream(new BufferedOutputStream(target, 1 << 16), Digests.sha256());
@@ -69,9 +70,9 @@ public final class AppliedCodec {
     /**
      * Reads a snapshot.
      *
-     * @param heap what there is room for; looked at before the keys are read
-     * @throws CorruptDataException if these bytes are no whole snapshot of this version
-     * @throws NoRoomException if there is no room for its keys
+     * @param heap the available memory, which is checked before the keys are read
+     * @throws CorruptDataException if the input is not a complete snapshot in a supported format
+     * @throws NoRoomException if the keys do not fit in the heap
      * @throws IOException if {@code source} cannot be read
      */
     public static Applied read(InputStream source, Heap heap) throws IOException {

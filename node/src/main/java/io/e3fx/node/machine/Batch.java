@@ -3,10 +3,10 @@ package io.e3fx.node.machine;
 import java.util.List;
 
 /**
- * The commands that one member puts into the log together: its group commit.
+ * The commands that one member proposes as a single log entry (group commit).
  *
- * @param origin the member, in this life of its process
- * @param sequence rises with each batch of the origin, so that a repeated batch is applied once
+ * @param origin the proposing member and its incarnation
+ * @param sequence increases with each batch from the origin, so that a duplicate is applied only once
  * @param commands at least one
  */
 public record Batch(Origin origin, long sequence, List<Command<?>> commands) {

@@ -13,7 +13,10 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The form of a {@link Batch} in the log and on its way to the leader. Once released, a tag keeps its meaning for good. */
+/**
+ * Encodes a {@link Batch} for the log and for forwarding to the leader. The meaning of a released tag must never
+ * change.
+ */
 public final class BatchCodec {
     private static final int EXPIRE = 8;
     private static final int PUBLISH = 9;
@@ -25,7 +28,7 @@ public final class BatchCodec {
     private static final int ADMIT_MEMBER = 15;
     private static final int BARRIER = 16;
 
-    /** From here on those of {@link DataFormat#TWO}. */
+    /** This and the following tags require {@link DataFormat#TWO}. */
     private static final int RAISE_FORMAT = 17;
 
     private static final int V3 = 18;
@@ -33,7 +36,7 @@ public final class BatchCodec {
     private static final int ADD_LEARNER = 20;
     private static final int PROMOTE_MEMBER = 21;
 
-    /** From here on those of {@link DataFormat#THREE}. */
+    /** This and any following tags require {@link DataFormat#THREE}. */
     private static final int ADD_LEARNER_WITH_LIMIT = 22;
 
     private BatchCodec() {}
@@ -59,9 +62,9 @@ public final class BatchCodec {
     }
 
     /**
-     * Reads a batch.
+     * Decodes a batch.
      *
-     * @throws CorruptDataException if these bytes are no batch of this version
+     * @throws CorruptDataException if the bytes are not a batch in a supported format
      */
     public static Batch decode(byte[] bytes) {
         return decode(new ByteArrayInputStream(bytes));
@@ -86,7 +89,7 @@ public final class BatchCodec {
         }
     }
 
-    /** The first that has all that is in the batch, so that each release reads what it can. */
+    /** Returns the oldest format that can represent the batch, so that older releases can read it where possible. */
     private static DataFormat format(Batch batch) {
         if (batch.commands().stream().anyMatch(Command::needsFormatThree)) {
             return DataFormat.THREE;

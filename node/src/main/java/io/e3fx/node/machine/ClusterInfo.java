@@ -8,15 +8,14 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The knowledge of one member about the cluster. The member sends it to processes that join, and keeps it beside its log, so
- * that it finds its peers before it can apply the log. Immutable.
+ * One member's view of the cluster. It is sent to joining members, and stored next to the log so that the member can
+ * find its peers before it has applied the log. Immutable.
  *
- * @param founders the founders
- * @param membership the members, as of {@code raftIndex}
- * @param raftIndex the newest applied index of the log
- * @param voters the voters, as far as this member has heard
- * @param met the data directories of founders from before the cluster had them on record: a founder with another directory
- *     has forgotten its votes
+ * @param membership the members as of {@code raftIndex}
+ * @param raftIndex the last applied log index
+ * @param voters the voters known to this member
+ * @param met the data directory IDs that initial members presented before the cluster registered them; a member that
+ *     presents a different ID has lost its votes
  */
 public record ClusterInfo(
         Founders founders, Membership membership, long raftIndex, Set<MemberId> voters, Map<MemberId, DataId> met) {

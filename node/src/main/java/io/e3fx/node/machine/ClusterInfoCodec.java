@@ -18,14 +18,14 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** The form of a {@link ClusterInfo} on the peer port and in its file. */
+/** Encodes a {@link ClusterInfo} for the peer port and for storage. */
 public final class ClusterInfoCodec {
     private static final int VERSION = 3;
 
-    /** The same without learners; it is written as long as there are none, for other releases. */
+    /** Written whenever there are no learners, for compatibility with older releases. */
     private static final int WITHOUT_LEARNERS = 2;
 
-    /** The same without those that were met. */
+    /** The oldest version, which also lacks the data directory IDs from handshakes. */
     private static final int BEFORE_MEETINGS = 1;
 
     private ClusterInfoCodec() {}
@@ -65,9 +65,9 @@ public final class ClusterInfoCodec {
     }
 
     /**
-     * Reads what {@link #encode} has written.
+     * Decodes the output of {@link #encode}.
      *
-     * @throws CorruptDataException if these bytes are none of this version
+     * @throws CorruptDataException if the bytes are invalid or have an unsupported version
      */
     public static ClusterInfo decode(byte[] bytes) {
         Decoder in = new Decoder(new ByteArrayInputStream(bytes));

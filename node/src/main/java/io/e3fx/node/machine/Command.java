@@ -18,15 +18,15 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * One replicated request. Whatever is not in here cannot influence the state.
+ * A replicated request. Commands are the only input to the state machine.
  *
- * @param <R> what it comes to, the same on every member
+ * @param <R> the result type; the result is the same on every member
  */
 public sealed interface Command<R> {
-    /** Stamped by the member that took the request; the only clock that {@link State} knows. */
+    /** The timestamp set by the member that received the request; the only source of time for {@link State}. */
     Instant acceptedAt();
 
-    /** About how many bytes it takes beyond some hundred. */
+    /** Returns the approximate payload size, excluding a fixed overhead of a few hundred bytes. */
     default int bytes() {
         return switch (this) {
             case OfKey(var change, var _) -> change.bytes();
@@ -57,36 +57,39 @@ public sealed interface Command<R> {
                 || (this instanceof OfV3<?> v3 && v3.request() instanceof V3Request.LeaseCheckpoint);
     }
 
-    /** There is nothing to tell of it. */
+    /** The result of a command that returns no value. */
     record Noted() {}
 
-    /** Changes a key, as the v2 API does. */
+    /** A v2 key write. */
     record OfKey(KeyCommand change, Instant acceptedAt) implements Command<KeyOutcome> {}
 
     /**
-     * A request of the v3 API to its store. Only for clusters with {@link DataFormat#TWO}.
+     * A v3 store request. Requires {@link DataFormat#TWO}.
      *
-     * @param caller the user, whose rights at the time of applying count
+     * @param caller the user, whose permissions are checked when the command is applied
      */
     record OfV3<R extends V3Response>(V3Request<R> request, Caller caller, Instant acceptedAt)
             implements Command<V3Outcome<R>> {
-        /** A request of a member itself, never of a client. */
+        /** Creates an internal request of a member. Must not be used for client requests. */
         public OfV3(V3Request<R> request, Instant acceptedAt) {
             this(request, new Caller.Member(), acceptedAt);
         }
     }
 
-    /** A change of the users and roles of the v3 API; only for clusters with {@link DataFormat#TWO}. */
+    /** A change to v3 users or roles. Requires {@link DataFormat#TWO}. */
     record OfV3Auth(V3AuthChange change, Caller caller, Instant acceptedAt)
             implements Command<V3Outcome<V3Response.Done>> {}
 
-    /** Removes all that is due at {@code acceptedAt}. */
+    /** Deletes all v2 keys that have expired by {@code acceptedAt}. */
     record Expire(Instant acceptedAt) implements Command<Noted> {}
 
-    /** Changes nothing. A member that has applied it has applied all that was committed before it was proposed. */
+    /**
+     * A no-op. Once a member has applied a barrier, it has applied every entry committed before the barrier was
+     * proposed.
+     */
     record Barrier(Instant acceptedAt) implements Command<Noted> {}
 
-    /** A member tells its name and client URLs, as each does when it starts, and which data directory it votes from. */
+    /** Publishes a member's name, client URLs and data directory ID. Each member proposes this on startup. */
     record Publish(
             MemberId member,
             String name,
@@ -103,10 +106,10 @@ public sealed interface Command<R> {
         }
     }
 
-    /** Changes users, roles or the switch. */
+    /** Changes v2 users or roles, or enables or disables v2 auth. */
     record ChangeAuth(V2AuthChange change, Instant acceptedAt) implements Command<AuthOutcome> {}
 
-    /** A change of the members; see {@link MembershipChanges}. */
+    /** A membership change; see {@link MembershipChanges}. */
     sealed interface OfMembers extends Command<Optional<Membership.Problem>> {
         /** The member that is added, moved, promoted or removed. */
         MemberId member();
@@ -119,7 +122,7 @@ public sealed interface Command<R> {
         }
     }
 
-    /** Changes where a member's peers reach it. */
+    /** Changes a member's peer URLs. */
     record MoveMember(MemberId member, List<MemberUrl> peerUrls, Instant acceptedAt) implements OfMembers {
         public MoveMember {
             peerUrls = List.copyOf(peerUrls);
@@ -127,9 +130,9 @@ public sealed interface Command<R> {
     }
 
     /**
-     * Adds a member that does not vote until it is promoted. Only for clusters with {@link DataFormat#TWO}.
+     * Adds a member that does not vote until it is promoted. Requires {@link DataFormat#TWO}.
      *
-     * @param maxLearners the limit of the proposing member; any but one needs {@link DataFormat#THREE}
+     * @param maxLearners the proposing member's limit; a value other than 1 requires {@link DataFormat#THREE}
      */
     record AddLearner(MemberId member, List<MemberUrl> peerUrls, int maxLearners, Instant acceptedAt)
             implements OfMembers {
@@ -140,25 +143,25 @@ public sealed interface Command<R> {
             }
         }
 
-        /** With the limit of one learner. */
+        /** Uses a limit of one learner. */
         public AddLearner(MemberId member, List<MemberUrl> peerUrls, Instant acceptedAt) {
             this(member, peerUrls, 1, acceptedAt);
         }
     }
 
-    /** Makes a learner a voter; likewise. */
+    /** Promotes a learner to a voter. Requires data format 2. */
     record PromoteMember(MemberId member, Instant acceptedAt) implements OfMembers {}
 
-    /** Removes a member for good. */
+    /** Removes a member permanently. */
     record RemoveMember(MemberId member, Instant acceptedAt) implements OfMembers {}
 
-    /** The leader lets an added member in with the data directory that it has now, before it gets a vote. */
+    /** Registers the current data directory of an added member. The leader proposes this before the member may vote. */
     record AdmitMember(MemberId member, DataId data, Instant acceptedAt)
             implements Command<Optional<Membership.Problem>> {}
 
-    /** The leader settles the cluster's version, once. */
+    /** Sets the cluster version, unless it is already set. Proposed by the leader. */
     record DecideClusterVersion(String version, Instant acceptedAt) implements Command<Noted> {}
 
-    /** From here on log and snapshots have this form: all members know it. Never goes back. */
+    /** Upgrades the log and snapshot format, once all members support it. The format is never downgraded. */
     record RaiseFormat(DataFormat format, Instant acceptedAt) implements Command<Noted> {}
 }

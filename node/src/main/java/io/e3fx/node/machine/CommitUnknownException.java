@@ -1,6 +1,6 @@
 package io.e3fx.node.machine;
 
-/** The command was handed on and no answer came in time: it may have been done, or be done later. */
+/** The command was submitted, but no response arrived in time. It may have been committed, or may still be. */
 public final class CommitUnknownException extends Exception {
     private static final long serialVersionUID = 1L;
 

@@ -3,23 +3,23 @@ package io.e3fx.node.machine;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * How the node proposes commands to the cluster and learns what came of them. Thread-safe; nothing here blocks.
+ * Proposes commands to the cluster and returns their results. Thread-safe and non-blocking.
  *
- * <p>Both futures end within the request timeout (5 s and two election timeouts, as etcd's), a read an election timeout later at
- * most. They complete on a thread that others need: what hangs on them must not block. They fail with
- * {@link NotCommittedException} when the command surely was not done and never will be, and with
- * {@link CommitUnknownException} when it may still be.
+ * <p>Futures complete within the request timeout (5 s plus two election timeouts, as in etcd); a read may take one more
+ * election timeout. They complete on a shared thread, so callbacks must not block. They fail with {@link
+ * NotCommittedException} if the command will never be committed, and with {@link CommitUnknownException} if the outcome
+ * is unknown.
  */
 public interface Consensus {
-    /** This member's own state: maybe a moment behind the leader's. */
+    /** Returns this member's local state, which may lag behind the leader's. */
     Applied applied();
 
-    /** Gives the command to the cluster; completes when this member itself has applied it. */
+    /** Proposes a command; completes when this member has applied it. */
     <R> CompletableFuture<Committed<R>> propose(Command<R> command);
 
     /**
-     * Completes with a state that holds every write that was answered anywhere before this call. Both failures mean the same
-     * then.
+     * Completes with a state that includes every write acknowledged by any member before this call. The two failure
+     * types are equivalent for reads.
      */
     CompletableFuture<Applied> readBarrier();
 
@@ -27,11 +27,9 @@ public interface Consensus {
     Leadership leadership();
 
     /**
-     * A command that was applied.
+     * The result of an applied command.
      *
-     * @param <R> what commands of its kind come to
-     * @param outcome what it came to
-     * @param applied this member's state right after the batch that it was in
+     * @param applied this member's state immediately after the command's batch
      */
     record Committed<R>(R outcome, Applied applied) {}
 }

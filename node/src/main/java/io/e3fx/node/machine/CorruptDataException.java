@@ -1,8 +1,8 @@
 package io.e3fx.node.machine;
 
 /**
- * Bytes that this program did not write, or wrote in another version. The process must end: a member that is down is better
- * than one that differs.
+ * Signals corrupt data or an unsupported format version. The process must exit: a stopped member is safer than one that
+ * diverges.
  */
 public final class CorruptDataException extends RuntimeException {
     private static final long serialVersionUID = 1L;

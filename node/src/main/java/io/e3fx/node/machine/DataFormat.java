@@ -2,16 +2,22 @@ package io.e3fx.node.machine;
 
 import java.util.Arrays;
 
-/** A form of the log and of snapshots. Each release reads all forms, and writes the one of its cluster. */
+/**
+ * A version of the log and snapshot format. Each release reads all formats up to its own, and writes the cluster's
+ * current format.
+ */
 public enum DataFormat {
-    /** The form of the first release: the v2 API alone. */
+    /** The format of the first release, which had only the v2 API. */
     ONE(1),
-    /** With the store of the v3 API. */
+    /** Adds the v3 store. */
     TWO(2),
-    /** With a limit of learners other than one, and lease checkpoints. The first command that needs it raises the format. */
+    /**
+     * Adds a configurable learner limit and lease checkpoints. The first command that needs this format triggers the
+     * upgrade.
+     */
     THREE(3);
 
-    /** The newest that this program knows. */
+    /** The newest format that this release supports. */
     public static final DataFormat NEWEST = THREE;
 
     private final int number;
@@ -20,15 +26,15 @@ public enum DataFormat {
         this.number = number;
     }
 
-    /** The number that stands in the data. */
+    /** Returns the version number stored in encoded data. */
     public int number() {
         return number;
     }
 
     /**
-     * The form with a number.
+     * Returns the format with the given version number.
      *
-     * @throws CorruptDataException if a later release has written it
+     * @throws CorruptDataException if the number is unknown, as in data from a later release
      */
     public static DataFormat of(int number) {
         return Arrays.stream(values())
@@ -38,7 +44,7 @@ public enum DataFormat {
                         + "; this release supports formats up to " + NEWEST.number));
     }
 
-    /** The one of both that comes later. */
+    /** Returns the newer of the two formats. */
     DataFormat orLater(DataFormat other) {
         return compareTo(other) < 0 ? other : this;
     }

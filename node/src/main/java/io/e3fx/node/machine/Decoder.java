@@ -15,8 +15,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Reads what {@link Encoder} writes. Impossible content is a {@link CorruptDataException}. It takes memory for bytes that are
- * there, not for lengths that the content claims.
+ * Reads the output of {@link Encoder}; invalid input causes a {@link CorruptDataException}. Memory is allocated for the
+ * bytes actually read, not for the lengths that the input declares.
  */
 final class Decoder {
     private final InputStream in;
@@ -58,7 +58,7 @@ final class Decoder {
         return (value >>> 1) ^ -(value & 1);
     }
 
-    /** A number of things that follow. */
+    /** Reads a length or element count. */
     int count() throws IOException {
         long value = number();
         if (value < 0 || value > Integer.MAX_VALUE) {
@@ -138,7 +138,7 @@ final class Decoder {
         return flag() ? new Expiry(instant()) : Expiry.NEVER;
     }
 
-    /** Nothing may follow. */
+    /** Checks that there is no trailing data. */
     void end() throws IOException {
         if (in.read() >= 0) {
             throw new CorruptDataException("unexpected trailing data");

@@ -11,11 +11,11 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
 
-/** Writes values in our own compact form: numbers as LEB128, bytes with their length before them. */
+/** Writes values in a compact binary format: numbers as LEB128, byte strings with a length prefix. */
 final class Encoder {
     private final OutputStream out;
 
-    /** A piece of a value, copied at a time: a large value is never in memory twice. */
+    /** Values are copied through this buffer, so a large value is never duplicated in memory. */
     private final byte[] piece = new byte[4096];
 
     Encoder(OutputStream out) {
@@ -62,7 +62,7 @@ final class Encoder {
         }
     }
 
-    /** Gives {@code length} of its bytes from {@code from} on. */
+    /** Copies {@code length} bytes, starting at {@code from}. */
     private interface Source {
         void copyTo(int from, byte[] target, int offset, int length);
     }
@@ -76,7 +76,7 @@ final class Encoder {
         raw(value.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** By name, so that the order in the source means nothing. */
+    /** Writes the constant's name, so that the declaration order does not matter. */
     void constant(Enum<?> value) throws IOException {
         text(value.name());
     }

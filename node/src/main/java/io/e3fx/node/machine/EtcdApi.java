@@ -34,7 +34,6 @@ public enum EtcdApi {
         return unprotected(state).orElse(null) == this;
     }
 
-    /** The other version. */
     public EtcdApi other() {
         return this == V2 ? V3 : V2;
     }

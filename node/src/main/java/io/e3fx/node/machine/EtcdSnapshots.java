@@ -201,7 +201,7 @@ public final class EtcdSnapshots {
         for (SnapshotInfo.Role role : auth.roles()) {
             TreePMap<KeyRange, V3Permission.Type> permissions = TreePMap.empty();
             for (Permission granted : role.permissions()) {
-                // Likewise any number as a type, which then grants nothing.
+                // etcd stores any number as a permission type; an unknown type grants nothing.
                 if (granted.getPermType() != Permission.Type.UNRECOGNIZED) {
                     permissions = permissions.plus(
                             new KeyRange(copy(granted.getKey()), copy(granted.getRangeEnd())),

@@ -1,19 +1,20 @@
 package io.e3fx.node.machine;
 
 /**
- * The memory of a member's process, and its parts: one for the keys; as much again for an older state, which a snapshot or a slow
- * reader keeps alive, or for the next one while it is read; the rest for requests in flight, the program and the garbage collector.
+ * The heap budget of a member. One share holds the keys. An equal share holds a second state: an old one retained by a
+ * snapshot or slow reader, or a new one being loaded. The rest is for in-flight requests, the program and the garbage
+ * collector.
  *
- * @param bytes the largest heap that the Java runtime may use
+ * @param bytes the JVM's maximum heap size
  */
 public record Heap(long bytes) {
     /** Beyond this size, requests in flight and the program need little more, so the keys get a larger share. */
     private static final long SMALL_BYTES = 384L << 20;
 
-    /** Below this the program itself has no room. */
+    /** The minimum heap that the program itself needs. */
     private static final long LEAST_BYTES = 48L << 20;
 
-    /** With any heap: a request in JSON and its log entry are arrays. */
+    /** The limit for any heap size, because a JSON request and its log entry must each fit in an array. */
     public static final int MAX_REQUEST_BYTES = 512 << 20;
 
     private static final int DEFAULT_REQUEST_BYTES = 3 << 19;
@@ -21,7 +22,6 @@ public record Heap(long bytes) {
     /** Concurrent JSON requests of the maximum size each hold several copies. */
     private static final int HEAP_BYTES_PER_REQUEST_BYTE = 32;
 
-    /** The heap of the running process. */
     public static Heap ofThisProcess() {
         return new Heap(Runtime.getRuntime().maxMemory());
     }
@@ -46,9 +46,9 @@ public record Heap(long bytes) {
     }
 
     /**
-     * Checks that a member can run at all.
+     * Checks that the heap is large enough to run a member.
      *
-     * @throws NoRoomException if not, with one line for the user
+     * @throws NoRoomException with a one-line message if it is too small
      */
     public void checkForStart() throws NoRoomException {
         if (bytes < LEAST_BYTES) {
@@ -58,11 +58,10 @@ public record Heap(long bytes) {
     }
 
     /**
-     * Checks that keys can be held that the cluster has already let in. Half of the heap is no danger yet; the cluster
-     * refuses more as soon as this member has told how much room it has.
+     * Checks that keys already accepted by the cluster fit in the heap. Up to half of the heap is safe, because the
+     * cluster rejects further growth once this member has published its capacity.
      *
-     * @param keyBytes what they take
-     * @throws NoRoomException if they never can, with one line for the user
+     * @throws NoRoomException with a one-line message if the keys do not fit
      */
     public void checkFor(long keyBytes) throws NoRoomException {
         if (keyBytes > bytes / 2) {

@@ -8,7 +8,7 @@ import io.e3fx.node.v2.V2Condition;
 import java.io.IOException;
 import java.util.Optional;
 
-/** The form of writes to keys in the log, a part of {@link BatchCodec}. */
+/** Encodes v2 key writes for {@link BatchCodec}. */
 final class KeyCommandCodec {
     private static final int SET = 1;
     private static final int CREATE = 2;

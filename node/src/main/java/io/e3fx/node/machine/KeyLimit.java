@@ -13,21 +13,20 @@ import io.e3fx.node.v2.V2Store;
 import java.util.Optional;
 
 /**
- * How many bytes the keys of both APIs, users and roles may take together: as many as the member with the smallest heap can
- * hold. All members know the same capacities, so all refuse the same writes, and no member runs out of memory by what another
- * one has accepted (docs/administration.md).
+ * The combined size limit for v2 and v3 keys, users and roles: the capacity of the member with the smallest heap.
+ * Capacities are replicated, so all members reject the same writes, and no member runs out of memory on a write that
+ * another accepted (docs/administration.md).
  *
- * @param bytes the limit for all that is counted
- * @param smallest the member that sets it; empty while no member has told its capacity
+ * @param smallest the member that determines the limit; empty until a member has published its capacity
  */
 record KeyLimit(long bytes, Optional<ClusterMember> smallest) {
-    /** Before any member has told: what the smallest heap that a member starts with can hold. */
+    /** The limit until a member has published its capacity; fits in the smallest supported heap. */
     private static final long UNTOLD_BYTES = 16L << 20;
 
-    /** The history may take this part of what the keys may. */
+    /** The event history is limited to an eighth of the key limit. */
     private static final int HISTORY_PART = 8;
 
-    /** The most bytes of history; a thousand events of ordinary size need less. */
+    /** Enough for a thousand events of typical size. */
     private static final long MOST_HISTORY_BYTES = 64L << 20;
 
     static KeyLimit of(Membership membership) {
@@ -37,15 +36,15 @@ record KeyLimit(long bytes, Optional<ClusterMember> smallest) {
         return new KeyLimit(smallest.map(ClusterMember::capacityBytes).orElse(UNTOLD_BYTES), smallest);
     }
 
-    /** How many bytes the history of events may take; the newest event stays however large it is. */
+    /** Returns the size limit of the event history. The newest event is retained regardless of its size. */
     long historyBytes() {
         return Math.min(bytes / HISTORY_PART, MOST_HISTORY_BYTES);
     }
 
     /**
-     * Refuses a change of {@code before} that makes the keys larger than they may be.
+     * Rejects a change that would grow the keys beyond the limit.
      *
-     * @param besideBytes what users, roles and the other API take
+     * @param besideBytes the size of the users, roles and v3 store
      */
     KeyChange checked(V2Store before, long besideBytes, KeyChange change) {
         return change instanceof KeyChange.Done(V2Store after, var _)
@@ -55,7 +54,7 @@ record KeyLimit(long bytes, Optional<ClusterMember> smallest) {
                 : change;
     }
 
-    /** Refuses a change of users and roles likewise. */
+    /** Rejects a change that would grow the users and roles beyond the limit. */
     Auth.Transition checked(Auth before, long besideBytes, Auth.Transition transition) {
         long after = transition.next().bytes();
         if (!isTooMuch(before.bytes(), after, besideBytes)) {

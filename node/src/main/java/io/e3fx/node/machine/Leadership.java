@@ -25,7 +25,7 @@ public record Leadership(Role role, Optional<MemberId> leader, Instant since, lo
             this.word = word;
         }
 
-        /** The word that etcd uses for it. */
+        /** Returns etcd's name for this role. */
         public String word() {
             return word;
         }

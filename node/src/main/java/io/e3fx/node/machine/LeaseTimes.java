@@ -5,17 +5,17 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * How long the leases of the v3 API last, which only the leader's memory knows. Thread-safe; nothing here blocks. The futures end
- * and fail as that of {@link Consensus#readBarrier} does.
+ * Access to the remaining TTLs of v3 leases, which only the leader tracks, in memory. Thread-safe and non-blocking.
+ * Futures have the same timeout and failures as {@link Consensus#readBarrier}.
  */
 public interface LeaseTimes {
     /**
-     * Gives a lease its whole time again.
+     * Resets a lease to its full TTL.
      *
-     * @return that time; empty if there is no such lease, or no more once its revocation under way is done
+     * @return the TTL; empty if the lease does not exist, or once a revocation in progress has completed
      */
     CompletableFuture<Optional<Duration>> renew(long lease);
 
-    /** The time that a lease has left; empty if there is no such lease. */
+    /** Returns the remaining TTL, or empty if the lease does not exist. */
     CompletableFuture<Optional<Duration>> left(long lease);
 }

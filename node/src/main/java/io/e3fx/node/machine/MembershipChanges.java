@@ -4,18 +4,17 @@ import io.e3fx.node.cluster.Membership;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** Changes the members of the cluster, and with them its voters. Thread-safe; nothing here blocks. */
+/** Changes the cluster membership, and the Raft voters accordingly. Thread-safe and non-blocking. */
 public interface MembershipChanges {
     /**
-     * Asks for a change. The future completes when this member has applied the change and, after a removal, the removed
-     * member has no vote any more and does not lead. It ends within the request timeout, on a thread that must not be
-     * blocked.
+     * Requests a membership change. The future completes when this member has applied the change and, for a removal,
+     * the removed member is neither a voter nor the leader. It completes within the request timeout; callbacks must not
+     * block.
      *
-     * <p>It fails as that of {@link Consensus#propose} does, and with {@link NotCommittedException} also when the change
-     * would endanger the quorum.
+     * <p>It fails like {@link Consensus#propose}, and also with {@link NotCommittedException} if the change would
+     * endanger the quorum.
      *
-     * @param change what to change
-     * @return why it was refused; empty when it is done
+     * @return the reason for rejection, or empty on success
      */
     CompletableFuture<Optional<Membership.Problem>> request(Command.OfMembers change);
 }

@@ -13,7 +13,7 @@ import org.pcollections.PSet;
 import org.pcollections.PSortedMap;
 import org.pcollections.TreePMap;
 
-/** The form of a {@link Membership}, in a snapshot and elsewhere: a function of its value. */
+/** Encodes a {@link Membership} deterministically. */
 final class MembershipCodec {
     private MembershipCodec() {}
 
@@ -62,7 +62,7 @@ final class MembershipCodec {
         return new Membership(clusterId, members, removed);
     }
 
-    /** Which of the members are learners: what no release had that knows only {@link DataFormat#ONE}. */
+    /** Writes the learner IDs, which are separate because {@link DataFormat#ONE} has no learners. */
     static void writeLearners(Encoder out, Membership membership) throws IOException {
         List<ClusterMember> learners =
                 membership.members().stream().filter(ClusterMember::isLearner).toList();

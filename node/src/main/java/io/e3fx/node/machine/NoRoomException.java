@@ -2,7 +2,7 @@ package io.e3fx.node.machine;
 
 import java.io.IOException;
 
-/** This process has too little memory. The message is one line for the user, with the way out. */
+/** The heap is too small. The one-line message is meant for the user and includes the remedy. */
 public final class NoRoomException extends IOException {
     private static final long serialVersionUID = 1L;
 

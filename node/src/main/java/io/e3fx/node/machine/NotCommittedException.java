@@ -1,6 +1,6 @@
 package io.e3fx.node.machine;
 
-/** The command was not done and never will be: to try again is safe. */
+/** The command was not committed and never will be, so it is safe to retry. */
 public final class NotCommittedException extends Exception {
     /** The start of the message for a command above the limit of another member, whose ID follows. */
     public static final String TOO_LARGE = "etcdserver: request is too large for member ";

@@ -3,9 +3,8 @@ package io.e3fx.node.machine;
 import io.e3fx.node.cluster.MemberId;
 
 /**
- * One life of one member's process.
+ * Identifies one run of a member's process.
  *
- * @param member the member
- * @param incarnation rises with each start of that member, which tells a batch of an earlier life from a new one
+ * @param incarnation increases with each start, to distinguish new batches from those of an earlier run
  */
 public record Origin(MemberId member, long incarnation) {}

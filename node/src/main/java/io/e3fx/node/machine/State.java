@@ -23,15 +23,11 @@ import java.util.Optional;
 import org.pcollections.TreePMap;
 
 /**
- * All that the members of a cluster agree on. Immutable; the next value is a function of this one and a command alone.
+ * The replicated state. Immutable; the next state depends only on this state and a command.
  *
- * @param format in which log and snapshots are written
- * @param membership the members of the cluster
- * @param clusterVersion the version that the leader has set, for clusters that serve the v2 API alone; empty until then
- * @param marks the newest batch of each member that was applied
- * @param v2 the data of the v2 API
- * @param v3 the keys of the v3 API
- * @param v3Auth its users and roles
+ * @param format the log and snapshot format
+ * @param clusterVersion the version reported by v2-only clusters; empty until the leader sets it
+ * @param marks the last applied batch of each member
  */
 public record State(
         DataFormat format,
@@ -41,18 +37,12 @@ public record State(
         V2 v2,
         V3Store v3,
         AuthStore v3Auth) {
-    /** So many old changes are let go of with each batch behind a compaction: a few milliseconds. */
+    /** The number of old changes freed per batch after a compaction, which takes a few milliseconds. */
     private static final int SWEPT_CHANGES = 1000;
 
-    /**
-     * The data of the v2 API.
-     *
-     * @param store the keyspace
-     * @param auth users and roles
-     * @param counts how often each kind of write was done
-     */
+    /** The v2 keyspace, users and roles, and write counters. */
     public record V2(V2Store store, Auth auth, WriteCounts counts) {
-        /** The same after writes outside the keyspace, each of which takes an index. */
+        /** Advances the etcd index for writes outside the keyspace, each of which consumes an index. */
         V2 withTaken(int indexes, WriteCounts next) {
             V2Store after = store;
             for (int i = 0; i < indexes; i++) {
@@ -62,7 +52,7 @@ public record State(
         }
     }
 
-    /** The release of etcd whose APIs the cluster serves; empty until the leader has settled the version. */
+    /** Returns the etcd version whose APIs the cluster serves; empty until the leader has set the cluster version. */
     public Optional<String> etcdVersion() {
         return clusterVersion.map(settled -> switch (format) {
             case ONE -> settled;
@@ -70,7 +60,7 @@ public record State(
         });
     }
 
-    /** The bytes that the keys of both APIs take in a member's memory. */
+    /** Returns the memory used by the v2 and v3 keys. */
     public long bytes() {
         return v2.store().bytes() + v3.bytes();
     }
@@ -80,7 +70,7 @@ public record State(
         return V3Limit.of(this).bytes();
     }
 
-    /** The state that a cluster is founded with: each founding member takes an index, as etcd's do (case seed-transcript). */
+    /** Returns the state of a new cluster. As in etcd, each initial member consumes an index (case seed-transcript). */
     public static State founding(Membership membership) {
         int founders = membership.members().size();
         V2 empty = new V2(V2Store.EMPTY, Auth.UNTOUCHED, WriteCounts.NONE);
@@ -94,18 +84,13 @@ public record State(
                 AuthStore.EMPTY);
     }
 
-    /** The same keys, users and roles in a cluster that is founded with them: nothing is known of members that there were. */
+    /** Returns the state of a new cluster with the same keys, users and roles, and no trace of the former members. */
     public State refounded(Membership founders) {
         V3Store kept = new V3Store(v3.keyspace(), v3.leases(), SpaceQuota.FREE);
         return new State(format, founders, Optional.empty(), TreePMap.empty(), v2, kept, v3Auth);
     }
 
-    /**
-     * How far a member's batches have been applied.
-     *
-     * @param incarnation of its process
-     * @param sequence of the batch
-     */
+    /** Identifies the last applied batch of a member. */
     public record Mark(long incarnation, long sequence) {
         boolean covers(Batch batch) {
             long itsIncarnation = batch.origin().incarnation();
@@ -116,25 +101,22 @@ public record State(
     /**
      * The result of a command.
      *
-     * @param <R> what it comes to
-     * @param next the state from now on
-     * @param outcome the answer to the caller
-     * @param applied for watchers, in order
+     * @param outcome the response for the caller
+     * @param applied the changes for watchers, in order
      */
     public record Transition<R>(State next, R outcome, List<KeyChange.Applied> applied) {}
 
     /**
      * The result of a batch.
      *
-     * @param next the state from now on
-     * @param outcomes one for each command; none when the batch had been applied before
-     * @param applied for watchers, in order
+     * @param outcomes one per command; empty if the batch was already applied
+     * @param applied the changes for watchers, in order
      */
     public record BatchTransition(State next, List<?> outcomes, List<KeyChange.Applied> applied) {}
 
     /**
-     * Applies the commands of a batch in order, unless it was applied before, a later one of its origin was, or its origin
-     * was removed.
+     * Applies a batch's commands in order. Skips the batch if it or a later batch from the same member was already
+     * applied, or if that member was removed.
      */
     public BatchTransition apply(Batch batch) {
         MemberId member = batch.origin().member();
@@ -156,8 +138,7 @@ public record State(
         return new BatchTransition(state, outcomes, applied);
     }
 
-    /** Applies one command. */
-    @SuppressWarnings("unchecked") // Each case below comes to what its command says.
+    @SuppressWarnings("unchecked") // Each case returns its command's result type.
     public <R> Transition<R> apply(Command<R> command) {
         State state = command.needsFormatThree() ? raised(DataFormat.THREE) : this;
         return (Transition<R>) state.transition(command);
@@ -196,7 +177,7 @@ public record State(
             case Command.MoveMember(var member, var peerUrls, var _) ->
                 members(membership.move(member, peerUrls), Action.UPDATE);
             case Command.RemoveMember(var member, var _) ->
-                // etcd deletes it in one place and notes it in another.
+                // etcd deletes the member's key and creates a removal marker.
                 members(membership.remove(member), Action.DELETE, Action.CREATE);
             case Command.AdmitMember(var member, var data, var _) -> members(membership.admit(member, data));
             case Command.ChangeAuth(var change, var _) -> auth(change);
@@ -212,7 +193,7 @@ public record State(
         return new State(format.orLater(wanted), membership, clusterVersion, marks, v2, v3, v3Auth);
     }
 
-    /** By the rights that the caller has now. */
+    /** Applies a request if the caller's current permissions allow it. */
     private <R extends V3Response> V3Store.Transition<R> apply(V3Request<R> request, Caller caller) {
         return v3Auth.refusal(caller, request, v3.leases())
                 .map(why -> new V3Store.Transition<R>(v3, new V3Outcome.Refused<>(why)))
@@ -234,7 +215,7 @@ public record State(
         };
     }
 
-    /** Each write that etcd would make takes an index: its users and roles are keys beside the clients'. */
+    /** Consumes an index for each write that etcd would make, because etcd stores users and roles as keys. */
     private Transition<AuthOutcome> auth(V2AuthChange change) {
         Auth.Transition transition = KeyLimit.of(membership)
                 .checked(v2.auth(), v2.store().bytes() + v3.bytes(), v2.auth().apply(change));
@@ -243,11 +224,11 @@ public record State(
         return new Transition<>(with(next), transition.outcome(), List.of());
     }
 
-    /** Members are keys in etcd too: {@code writes} are those that it makes, each takes an index. */
+    /** Consumes an index for each of {@code writes}, because etcd stores members as keys. */
     private Transition<Optional<Membership.Problem>> members(Membership.Change change, Action... writes) {
         return switch (change) {
             case Membership.Change.Done(Membership next) -> {
-                // A removed member proposes nothing any more, so no batch of it can come twice.
+                // Batches from removed members are ignored, so they need no deduplication.
                 TreePMap<MemberId, Mark> left = marks.minusAll(next.removed());
                 WriteCounts counts = v2.counts();
                 for (Action write : writes) {

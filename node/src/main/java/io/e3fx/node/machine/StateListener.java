@@ -8,23 +8,22 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Is told of each step of this member's state, on the apply thread: it must neither block nor fail. */
+/** Notified of each state change, on the apply thread. Must not block or throw. */
 public interface StateListener {
-    /** The state has moved on. */
     void changed(Applied applied, Changes changes);
 
     /**
-     * The changes of a step that the state alone does not show.
+     * Details of a state change that cannot be derived from the new state.
      *
-     * @param v2 the changes of the v2 API's keys, in order
-     * @param logins the users of the v3 API who have got a token
-     * @param v3 the responses to the v3 requests that were carried out
+     * @param v2 the v2 key changes, in order
+     * @param logins the v3 logins for which a token was issued
+     * @param v3 the responses to successful v3 requests
      */
     record Changes(List<KeyChange.Applied> v2, List<Login> logins, List<V3Response> v3) {
         /**
-         * The changes of commands.
+         * Collects the changes made by commands.
          *
-         * @param outcomes one for each command, or none when they had been applied before
+         * @param outcomes one per command; empty if the commands were already applied
          */
         public static Changes of(List<? extends Command<?>> commands, List<?> outcomes, List<KeyChange.Applied> v2) {
             List<Login> logins = new ArrayList<>();
@@ -42,9 +41,9 @@ public interface StateListener {
         }
     }
 
-    /** A token that stands for a user since {@code at}. */
+    /** A token issued to a user at time {@code at}. */
     record Login(V3AuthChange.Login command, Instant at) {}
 
-    /** The state was replaced as a whole by another member's snapshot: the events between are not known here. */
+    /** Called when another member's snapshot has replaced the state. The intermediate events are not available. */
     void replaced(Applied applied);
 }

@@ -12,7 +12,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** The form of users and roles in a snapshot, and of their changes in a batch. Once released, a tag keeps its meaning for good. */
+/**
+ * Encodes v2 users and roles for snapshots, and their changes for batches. The meaning of a released tag must never
+ * change.
+ */
 final class V2AuthCodec {
     private static final int PUT_USER = 1;
     private static final int UPDATE_USER = 2;

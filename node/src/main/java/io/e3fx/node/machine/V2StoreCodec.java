@@ -19,7 +19,10 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.pcollections.TreePMap;
 
-/** The keyspace inside a snapshot. The tree goes depth first and without recursion: a key may be thousands of names deep. */
+/**
+ * Encodes the v2 keyspace for snapshots. The depth-first traversal is iterative, because a key may be thousands of
+ * levels deep.
+ */
 final class V2StoreCodec {
     private static final int FILE = 0;
     private static final int DIRECTORY = 1;
@@ -128,7 +131,7 @@ final class V2StoreCodec {
 
     private record ReadFile(File file) implements Head {}
 
-    /** A directory whose children are still to come. */
+    /** A directory whose children are still being read. */
     private static final class OpenDirectory implements Head {
         private final Bytes name;
         private final int expectedChildren;

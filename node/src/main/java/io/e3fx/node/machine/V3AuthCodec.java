@@ -15,8 +15,8 @@ import org.pcollections.TreePMap;
 import org.pcollections.TreePSet;
 
 /**
- * The form of the v3 API's users and roles in a snapshot, and of their changes and callers in a batch. Once released, a tag
- * keeps its meaning for good.
+ * Encodes v3 users and roles for snapshots, and auth changes and callers for batches. The meaning of a released tag
+ * must never change.
  */
 final class V3AuthCodec {
     private static final int NOBODY = 0;

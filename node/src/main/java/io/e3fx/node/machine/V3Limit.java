@@ -8,14 +8,15 @@ import io.e3fx.node.v3.V3Store;
 import java.util.Map;
 
 /**
- * How many bytes the v3 store may take with its history: what the v2 API has left of the {@link KeyLimit}, three quarters of that
- * limit at most, so that history never locks v2 out, and no more than the smallest {@code --quota-backend-bytes}.
+ * The size limit of the v3 store, including history. It is the part of the {@link KeyLimit} that v2 does not use,
+ * capped at three quarters of that limit (so that history never blocks v2 writes) and at the smallest {@code
+ * --quota-backend-bytes}.
  *
- * @param bytes for {@link V3Store#bytes}
- * @param member the ID of the member that sets it
+ * @param bytes the limit for {@link V3Store#bytes}
+ * @param member the ID of the member that determines the limit
  */
 record V3Limit(long bytes, long member) {
-    /** So much of the room is kept for the v2 API alone. */
+    /** A quarter of the capacity is reserved for v2. */
     private static final int V2_PART = 4;
 
     static V3Limit of(State state) {
@@ -34,7 +35,7 @@ record V3Limit(long bytes, long member) {
         return limit;
     }
 
-    /** Carries out a request; raises the alarm instead when the store would get larger than it may be. */
+    /** Applies a request, or raises the NOSPACE alarm if the store would exceed the limit. */
     <R extends V3Response> V3Store.Transition<R> apply(V3Store store, V3Request<R> request) {
         V3Store.Transition<R> transition = store.apply(request);
         long after = transition.next().bytes();

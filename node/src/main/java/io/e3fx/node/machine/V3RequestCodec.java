@@ -14,7 +14,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 
-/** The form of requests to the v3 store in the log. Once released, a tag keeps its meaning for good. */
+/** Encodes v3 store requests for the log. The meaning of a released tag must never change. */
 final class V3RequestCodec {
     private static final int RANGE = 1;
     private static final int PUT = 2;
@@ -208,7 +208,7 @@ final class V3RequestCodec {
         return new KeyRange(in.byteString(), in.byteString());
     }
 
-    /** In the order of their declaration, for a set has none. */
+    /** Writes the options in declaration order, so that the encoding is deterministic. */
     private static void write(Encoder out, Set<Option> options) throws IOException {
         out.number(options.size());
         for (Option option : Option.values()) {

@@ -16,8 +16,8 @@ import org.pcollections.TreePMap;
 import org.pcollections.TreePSet;
 
 /**
- * The v3 store inside a snapshot: alarms and quotas, leases, all versions of all keys, and the log of changes as their places
- * among the versions. It leaves out what follows from these, so equal stores have equal bytes.
+ * Encodes the v3 store for snapshots: alarms, quotas, leases, all key versions, and the change log as positions in the
+ * version list. Derived data is omitted, so equal stores have identical encodings.
  */
 final class V3StoreCodec {
     private V3StoreCodec() {}
@@ -130,7 +130,7 @@ final class V3StoreCodec {
         int count = in.count();
         ByteString key = ByteString.EMPTY;
         for (int i = 0; i < count; i++) {
-            // All versions share one key, as they do in the store that was written.
+            // The versions of a key share one key instance, as in the original store.
             key = in.flag() ? key : in.byteString();
             versions.add(readVersion(in, key));
         }

@@ -8,17 +8,16 @@ import io.e3fx.node.v2.V2Event.Action;
 import java.util.EnumMap;
 
 /**
- * How often each kind of write was done and refused since the cluster was founded, the same on every member ({@code
- * /v2/stats/store}). It counts as etcd does, also where that surprises: a write that takes an index outside the keyspace
- * counts as the write of a key that it is there, and some refusals count as done. Immutable.
+ * Replicated counts of successful and failed v2 writes since bootstrap, for {@code /v2/stats/store}. Mirrors etcd's
+ * quirks: a change outside the keyspace counts as the key write that etcd uses for it, and some rejected writes count
+ * as successful. Immutable.
  */
 public final class WriteCounts {
-    /** Nothing was written yet. */
     public static final WriteCounts NONE = new WriteCounts(new EnumMap<>(Action.class));
 
     private static final Tally ZERO = new Tally(0, 0);
 
-    /** Never changed; what is not in here is zero. */
+    /** Never modified; a missing entry means zero. */
     private final EnumMap<Action, Tally> tallies;
 
     private record Tally(long succeeded, long failed) {}
@@ -27,12 +26,14 @@ public final class WriteCounts {
         this.tallies = tallies;
     }
 
-    /** How often {@code action} was done; for {@link Action#EXPIRE} how many nodes went, children with them not counted. */
+    /**
+     * Returns the number of successes; for {@link Action#EXPIRE}, the number of expired nodes, excluding their
+     * children.
+     */
     public long succeeded(Action action) {
         return tallies.getOrDefault(action, ZERO).succeeded();
     }
 
-    /** How often {@code action} was refused. */
     public long failed(Action action) {
         return tallies.getOrDefault(action, ZERO).failed();
     }
@@ -54,7 +55,7 @@ public final class WriteCounts {
         return alsoAsSet ? next.with(Action.SET, next.succeeded(Action.SET), next.failed(Action.SET) + 1) : next;
     }
 
-    /** Users and roles are keys in etcd: what is made on the way is created, the change itself is done last. */
+    /** Counts an auth change as etcd's key writes: a create for each prerequisite key, then the change itself. */
     WriteCounts changed(V2AuthChange change, Auth.Transition transition) {
         int writes = transition.indexesTaken();
         if (writes == 0 || transition.outcome() instanceof AuthOutcome.Refused) {
@@ -79,10 +80,9 @@ public final class WriteCounts {
         };
     }
 
-    /** The same with these numbers for {@code action}. */
     WriteCounts with(Action action, long succeeded, long failed) {
         if (succeeded == 0 && failed == 0) {
-            return this; // Counts only rise, so nothing was counted yet either.
+            return this; // Counts never decrease, so the current counts are zero too.
         }
         EnumMap<Action, Tally> next = new EnumMap<>(tallies);
         next.put(action, new Tally(succeeded, failed));

@@ -1,7 +1,7 @@
 /**
- * The replicated state machine as a value: {@link io.e3fx.node.machine.State} is all that the members agree on,
- * {@link io.e3fx.node.machine.Command} all that can change it. Codecs for both, and the port
- * {@link io.e3fx.node.machine.Consensus} through which the rest of the node proposes and reads.
+ * The replicated state machine. {@link io.e3fx.node.machine.State} is the immutable state, which only a {@link
+ * io.e3fx.node.machine.Command} can change. Also contains their codecs and {@link io.e3fx.node.machine.Consensus}, the
+ * interface through which the rest of the node proposes and reads.
  */
 @NullMarked
 package io.e3fx.node.machine;

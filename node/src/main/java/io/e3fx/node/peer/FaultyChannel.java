@@ -9,10 +9,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
-/**
- * Carries out injected faults on the calls that go through one connection in one direction. Calls keep their order.
- * Thread-safe.
- */
+/** Applies injected faults to the calls in one direction of a connection, preserving their order. Thread-safe. */
 final class FaultyChannel {
     private static final Effect NONE = new Effect.Delay(Duration.ZERO);
     private static final long POLL_MILLIS = 100;
@@ -24,17 +21,17 @@ final class FaultyChannel {
     private long lastDueNanos;
 
     /**
-     * Creates it.
+     * Creates a channel.
      *
-     * @param faults the fault of this moment
-     * @param wire is closed when a call breaks
+     * @param faults supplies the active fault, if any
+     * @param wire closed to make calls fail
      */
     FaultyChannel(Supplier<Optional<Effect>> faults, PeerConnection wire) {
         this.faults = faults;
         this.wire = wire;
     }
 
-    /** Passes a call on, now or later or never. */
+    /** Forwards, delays or drops a call, depending on the active fault. */
     void pass(Runnable step) {
         Optional<Effect> effect = faults.get();
         synchronized (this) {
@@ -57,7 +54,7 @@ final class FaultyChannel {
             case Effect.Refuse() -> wire.close();
             case Effect.Delay(Duration by) -> {
                 if (hasLost) {
-                    // A network that comes back ends the connections that it has lost meanwhile.
+                    // As after a real partition, a connection that lost data is reset.
                     wire.close();
                 } else {
                     passLater(step, by);
@@ -66,7 +63,10 @@ final class FaultyChannel {
         }
     }
 
-    /** Fails the lost calls when the fault is over. No further call may come: their caller may be waiting for the response. */
+    /**
+     * Fails the dropped calls when the fault is cleared. Polls, because a caller that is awaiting a response may make
+     * no further calls.
+     */
     private void closeAfterDrop() {
         CompletableFuture.delayedExecutor(POLL_MILLIS, TimeUnit.MILLISECONDS).execute(() -> {
             if (wire.isOpen() && faults.get().orElse(NONE) instanceof Effect.Drop) {

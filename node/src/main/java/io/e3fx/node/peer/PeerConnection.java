@@ -11,19 +11,19 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 
 /**
- * Carries whole messages on one connection: four bytes of length, one of the kind, eight of the call, then the content. One
- * thread reads; any thread may send, and does not wait for that.
+ * A connection that carries framed messages: length (4 bytes), kind (1 byte), call ID (8 bytes), payload. One thread
+ * reads; any thread may send without blocking.
  */
 final class PeerConnection implements AutoCloseable {
     /**
-     * The system accepts so many bytes, even if the other side reads nothing: {@link PeerSockets} asks for a buffer of four
-     * times that.
+     * The number of bytes that can be written without blocking, even if the peer is not reading. {@link PeerSockets}
+     * requests a send buffer four times this size.
      */
     private static final int SURELY_TAKEN = 1 << 16;
 
     private static final int HEADER = Byte.BYTES + Long.BYTES;
 
-    /** A message of up to so many bytes goes out in one piece. */
+    /** Messages up to this size are sent in a single write. */
     private static final int SMALL = 1 << 14;
 
     private final Closeable connection;
@@ -36,17 +36,10 @@ final class PeerConnection implements AutoCloseable {
     private boolean isWriting;
     private boolean isClosed;
 
-    /** The bytes that were written since the last message of the other side. */
+    /** The bytes written since the last message was received. */
     private int unheardBytes;
 
-    /**
-     * One message.
-     *
-     * @param kind what it is
-     * @param call which call it belongs to
-     * @param content the rest
-     */
-    @SuppressWarnings("ArrayRecordComponent") // Nobody compares them.
+    @SuppressWarnings("ArrayRecordComponent") // Messages are never compared.
     record Message(byte kind, long call, byte[] content) {}
 
     /** The other side sent a message above this member's limit. */
@@ -59,11 +52,11 @@ final class PeerConnection implements AutoCloseable {
     }
 
     /**
-     * Takes over a connection.
+     * Takes ownership of a connection.
      *
-     * @param socket reads and writes, maybe with TLS
-     * @param connection the connection itself: closing it ends everything at once, also a write under way
-     * @param mostBytes longer messages end it
+     * @param socket used for I/O; may be a TLS socket
+     * @param connection the underlying connection; closing it also aborts a write in progress
+     * @param mostBytes the maximum size of an incoming message
      */
     PeerConnection(Socket socket, Closeable connection, int mostBytes) throws IOException {
         this.connection = connection;
@@ -73,9 +66,9 @@ final class PeerConnection implements AutoCloseable {
     }
 
     /**
-     * Waits for the next message.
+     * Blocks until the next message arrives.
      *
-     * @throws IOException when the connection has ended, or the bytes are no message
+     * @throws IOException if the connection is closed or the frame is invalid
      */
     Message read() throws IOException {
         int length = in.readInt() - HEADER;
@@ -95,7 +88,7 @@ final class PeerConnection implements AutoCloseable {
         return new Message(kind, call, content);
     }
 
-    /** Sends a message behind those that were sent before. If the connection ends {@link #read} says so. */
+    /** Sends a message after all earlier ones. Connection failures are reported by {@link #read}. */
     void send(Message message) {
         synchronized (queue) {
             if (isClosed) {
@@ -110,7 +103,7 @@ final class PeerConnection implements AutoCloseable {
         write(false);
     }
 
-    /** Writes the waiting messages; if that may block, on a thread of its own. */
+    /** Writes the queued messages, switching to a separate thread if the write could block. */
     private void write(boolean mayBlock) {
         try {
             while (true) {

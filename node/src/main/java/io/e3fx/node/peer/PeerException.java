@@ -3,7 +3,7 @@ package io.e3fx.node.peer;
 import java.io.IOException;
 import java.util.Arrays;
 
-/** A call to another member that has no answer. */
+/** Signals that a call to another member failed. */
 public final class PeerException extends IOException {
     private static final long serialVersionUID = 1L;
 
@@ -11,15 +11,15 @@ public final class PeerException extends IOException {
 
     /** What the caller knows about the call. */
     public enum Reason {
-        /** The call never left: there was no connection. */
+        /** The call was not sent, because there was no connection. */
         NOT_SENT(1),
-        /** The connection was lost before the answer came: the call may have been carried out. */
+        /** The connection was lost before the response arrived; the call may have been executed. */
         LOST(2),
-        /** The other member does not take such a message. */
+        /** The peer rejected the message. */
         REFUSED(3),
-        /** The other member could not do it now, and has not done it. */
+        /** The peer was temporarily unable to execute the call, which had no effect. */
         NOT_DONE(4),
-        /** The other member has failed at it: the call may have been carried out. */
+        /** The peer failed while handling the call, which may have been executed. */
         FAILED(5);
 
         private final byte code;
@@ -41,13 +41,11 @@ public final class PeerException extends IOException {
         }
     }
 
-    /** Says why there is no answer. */
     public PeerException(Reason reason, String message) {
         super(message);
         this.reason = reason;
     }
 
-    /** {@return what is known of the call} */
     public Reason reason() {
         return reason;
     }

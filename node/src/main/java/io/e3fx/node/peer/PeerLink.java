@@ -17,9 +17,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * This member's connection to another one, for calls. It connects at once, and again each time that the connection is lost.
- * Calls wait for the first attempt. While the other member cannot be reached, calls fail at once, and the link tries again
- * after a short and constant pause, however long the member was away. Thread-safe; calling never blocks.
+ * An outgoing connection to a peer. It connects immediately and reconnects automatically. Calls wait for the first
+ * attempt. While the peer is unreachable, calls fail immediately and the link retries at a short, fixed interval.
+ * Thread-safe; calls never block.
  */
 public final class PeerLink implements AutoCloseable {
     private static final Duration PAUSE = Duration.ofMillis(250);
@@ -38,22 +38,21 @@ public final class PeerLink implements AutoCloseable {
     private @Nullable Connection connection;
 
     private enum State {
-        /** Calls wait. */
+        /** Calls are queued. */
         CONNECTING,
         CONNECTED,
-        /** The last attempt has failed, and calls fail, too. */
+        /** The last connection attempt failed; calls fail immediately. */
         FAILING,
         CLOSED
     }
 
-    /** Makes the connection. */
     @FunctionalInterface
     interface Dialer {
         /** Blocks, for a bounded time. */
         PeerConnection dial() throws IOException;
     }
 
-    /** A connection that stands, and the faults on it. */
+    /** An established connection and its fault injector. */
     private record Connection(PeerConnection wire, FaultyChannel channel) {
         void send(PeerConnection.Message message) {
             channel.pass(() -> wire.send(message));
@@ -67,10 +66,10 @@ public final class PeerLink implements AutoCloseable {
     }
 
     /**
-     * Begins to connect.
+     * Creates a link and starts connecting.
      *
-     * @param name of the other side, for messages and the thread
-     * @param faults the fault of this moment
+     * @param name the peer's name, for error messages and the thread name
+     * @param faults supplies the active injected fault, if any
      */
     static PeerLink open(String name, Dialer dialer, Supplier<Optional<Effect>> faults) {
         PeerLink link = new PeerLink(name, dialer, faults);
@@ -79,10 +78,10 @@ public final class PeerLink implements AutoCloseable {
     }
 
     /**
-     * Calls the other member. The answer completes on the connection's thread: code that follows must not block.
+     * Calls the peer. The future completes on the connection's thread, so callbacks must not block.
      *
-     * @param kind of the message, positive
-     * @return the answer, or a failure with a {@link PeerException}
+     * @param kind the message kind; must be positive
+     * @return the response; fails with a {@link PeerException}
      */
     public CompletableFuture<byte[]> call(int kind, byte[] content) {
         CompletableFuture<byte[]> answer = new CompletableFuture<>();
@@ -90,7 +89,9 @@ public final class PeerLink implements AutoCloseable {
         return answer;
     }
 
-    /** The same, with a {@link java.util.concurrent.TimeoutException} when there is no answer after {@code most}. */
+    /**
+     * Calls the peer, and fails with a {@link java.util.concurrent.TimeoutException} if no response arrives in time.
+     */
     public CompletableFuture<byte[]> call(int kind, byte[] content, Duration most) {
         CompletableFuture<byte[]> answer = new CompletableFuture<>();
         long call = begin((byte) kind, content, answer);
@@ -126,7 +127,7 @@ public final class PeerLink implements AutoCloseable {
         open.remove(call);
     }
 
-    /** Whether calls have a chance, instead of failing at once. */
+    /** Returns false if calls would currently fail immediately. */
     public synchronized boolean isReachable() {
         return state == State.CONNECTING || state == State.CONNECTED;
     }
@@ -141,7 +142,7 @@ public final class PeerLink implements AutoCloseable {
                     wasHeard = true;
                 }
             } catch (IOException e) {
-                // A member that accepts connections and never answers is not there.
+                // A peer that accepts connections but never responds counts as unreachable.
                 lost(e, wasHeard);
             }
         }
@@ -161,7 +162,7 @@ public final class PeerLink implements AutoCloseable {
         return state != State.CLOSED;
     }
 
-    /** Takes a new connection; waiting calls go first. */
+    /** Switches to a new connection and sends the queued calls first. */
     private synchronized void connected(PeerConnection wire) throws IOException {
         if (state == State.CLOSED) {
             throw new IOException("this member is stopping");
@@ -180,7 +181,7 @@ public final class PeerLink implements AutoCloseable {
             answer = open.remove(message.call());
         }
         if (answer == null) {
-            return; // The call's time was over.
+            return; // The call has timed out.
         }
         if (message.kind() == PeerServer.DONE) {
             answer.complete(message.content());
@@ -207,8 +208,8 @@ public final class PeerLink implements AutoCloseable {
     }
 
     /**
-     * Lets go of the connection and of all calls. Under the lock that changes the state: a call in between would have neither
-     * an answer nor a failure.
+     * Drops the connection and returns all pending calls. Must be atomic with the state change, or a concurrent call
+     * would never complete.
      */
     private List<CompletableFuture<byte[]>> takeCalls() {
         connection = null;
@@ -222,7 +223,7 @@ public final class PeerLink implements AutoCloseable {
         return new PeerException(Reason.NOT_SENT, "no connection to " + name + ": " + why);
     }
 
-    /** Tries at once, because the other member has called; calls wait for that. */
+    /** Retries connecting immediately, because the peer has just called. New calls wait for the attempt. */
     synchronized void hurry() {
         if (state == State.FAILING) {
             state = State.CONNECTING;
@@ -230,7 +231,7 @@ public final class PeerLink implements AutoCloseable {
         }
     }
 
-    /** Makes the connection anew, if there is one. */
+    /** Closes the current connection, if any, which triggers a reconnect. */
     synchronized void renew() {
         if (connection != null) {
             connection.wire().close();

@@ -18,9 +18,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The connections to the other members. A connection goes to a member, not to an address: it follows the member's peer URLs
- * when they change, and tries several one after the other. The network remembers removed members, because the vote of such a
- * member may be needed for its own removal. Thread-safe.
+ * The connections to the other members. A link targets a member rather than an address: it tracks changes to the
+ * member's peer URLs and tries each URL in turn. The URLs of removed members are retained, because a member's vote may
+ * be needed to commit its own removal. Thread-safe.
  */
 public final class PeerNetwork implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(PeerNetwork.class);
@@ -29,12 +29,12 @@ public final class PeerNetwork implements AutoCloseable {
     private final PeerSockets sockets;
     private final Optional<Faults> faults;
 
-    /** The URLs of all members that this process has seen, so as many as were ever added. */
+    /** The URLs of every member that this process has seen; bounded by the number of members ever added. */
     private final Map<MemberId, List<MemberUrl>> urls = new ConcurrentHashMap<>();
 
     private final Map<MemberId, Set<PeerLink>> links = new ConcurrentHashMap<>();
 
-    /** The members whose release cannot share a cluster with this one; the log reports each once. */
+    /** The members that run an incompatible release, so that each is logged only once. */
     private final Set<MemberId> strangers = ConcurrentHashMap.newKeySet();
 
     private final Set<MemberUrl> incompatibleUrls = ConcurrentHashMap.newKeySet();
@@ -42,12 +42,11 @@ public final class PeerNetwork implements AutoCloseable {
     private volatile boolean isClosed;
 
     /**
-     * Creates it without a connection.
+     * Creates a network with no connections.
      *
-     * @param self empty for a process that is no member yet
-     * @param tls empty without TLS
-     * @param faults the faults of outgoing calls
-     * @param mostBytes of one answer
+     * @param self empty if this process is not a member yet
+     * @param faults the faults injected into outgoing calls
+     * @param mostBytes the maximum response size
      */
     public PeerNetwork(Optional<MemberId> self, Optional<PeerTls> tls, Optional<Faults> faults, int mostBytes) {
         this.self = self;
@@ -55,14 +54,14 @@ public final class PeerNetwork implements AutoCloseable {
         this.faults = faults;
     }
 
-    /** Takes the URLs of the present members. A connection to a member that has moved stays until it ends. */
+    /** Updates the URLs of the current members. Existing connections to old URLs stay open. */
     public void follow(Membership now) {
         now.members().forEach(member -> urls.put(member.id(), member.peerUrls()));
     }
 
     /**
-     * Takes the URL of a member from the time when it got its vote, for a member that may have been removed before this
-     * process started.
+     * Records a fallback URL from the Raft configuration, for a member that may have been removed before this process
+     * started.
      */
     public void remember(MemberId member, MemberUrl url) {
         var _ = urls.putIfAbsent(member, List.of(url));
@@ -98,14 +97,14 @@ public final class PeerNetwork implements AutoCloseable {
     }
 
     /**
-     * Makes all connections to a member anew, because nothing comes over them any more. After a network has swallowed packets
-     * for a while, the system repeats them as rarely as every two minutes.
+     * Reopens all connections to an unresponsive member. After prolonged packet loss, TCP may retransmit as rarely as
+     * every two minutes.
      */
     public void renew(MemberId member) {
         links.getOrDefault(member, Set.of()).forEach(PeerLink::renew);
     }
 
-    /** Connects at once to a member that has called, and could not be reached before. */
+    /** Reconnects immediately to a previously unreachable member that has just called. */
     public void hurry(MemberId member) {
         links.getOrDefault(member, Set.of()).forEach(PeerLink::hurry);
     }

@@ -23,16 +23,16 @@ import java.util.concurrent.locks.LockSupport;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The peer port: accepts connections, and answers the calls on them. Thread-safe. */
+/** Accepts connections on the peer port and serves their calls. Thread-safe. */
 public final class PeerServer implements AutoCloseable {
-    /** The kind of an answer; the other kinds are those of a {@link Reason}. */
+    /** The message kind of a successful response; failures use the code of a {@link Reason}. */
     static final byte DONE = 0;
 
     private static final Logger LOG = LoggerFactory.getLogger(PeerServer.class);
 
     /**
-     * The most connections, each with a thread. Members have two for each other member, and a new one for a while after a
-     * network was away.
+     * The connection limit; each connection has a thread. A peer normally opens two, and briefly more after a network
+     * outage.
      */
     private static final int MOST_CONNECTIONS = 1000;
 
@@ -47,27 +47,24 @@ public final class PeerServer implements AutoCloseable {
     private final List<Thread> accepting = new ArrayList<>();
     private final Set<SocketChannel> connections = ConcurrentHashMap.newKeySet();
 
-    /** Answers the calls. Called on the connections' threads, one call of a connection after the other. */
+    /** Handles calls. The calls of a connection are passed in order, on that connection's thread. */
     @FunctionalInterface
     public interface Service {
         /**
-         * Answers a call.
+         * Handles a call.
          *
-         * @param kind of the message, as the caller gave it
-         * @return the answer; the caller hears of a {@link PeerException} as it is, and of another failure as {@link
+         * @return the response; a {@link PeerException} is sent to the caller unchanged, any other failure as {@link
          *     Reason#FAILED}
-         * @throws PeerException the same
+         * @throws PeerException equivalent to returning a failed future
          */
         CompletableFuture<byte[]> serve(int kind, byte[] content) throws IOException;
     }
 
     /**
-     * Creates it.
+     * Creates a server that is not listening yet.
      *
-     * @param listen where others may connect
-     * @param tls empty without TLS
-     * @param faults the faults of incoming calls
-     * @param mostBytes of one message
+     * @param faults the faults injected into incoming calls
+     * @param mostBytes the maximum message size
      */
     public PeerServer(
             List<InetSocketAddress> listen,
@@ -81,15 +78,15 @@ public final class PeerServer implements AutoCloseable {
         this.service = service;
     }
 
-    /** {@return where it listens, the first of all places} */
+    /** {@return the first listen address} */
     public InetSocketAddress address() {
         return listen.getFirst();
     }
 
     /**
-     * Listens from now on.
+     * Starts listening.
      *
-     * @throws IOException when one of the addresses can't be had
+     * @throws IOException if an address cannot be bound
      */
     public void start() throws IOException {
         for (InetSocketAddress address : listen) {
@@ -122,7 +119,7 @@ public final class PeerServer implements AutoCloseable {
             } catch (IOException e) {
                 if (channel.isOpen()) {
                     LOG.warn("cannot accept a peer connection: {}", e.getMessage());
-                    // The system may have no more files to open for a while.
+                    // The process may be temporarily out of file descriptors.
                     LockSupport.parkNanos(PAUSE.toNanos());
                 }
             }
@@ -189,7 +186,7 @@ public final class PeerServer implements AutoCloseable {
         }
     }
 
-    /** Ends all connections; the ports are free when it returns. */
+    /** Closes all connections, and returns once the ports are released. */
     @Override
     public void close() {
         for (ServerSocketChannel channel : listening) {
@@ -200,7 +197,7 @@ public final class PeerServer implements AutoCloseable {
             }
         }
         connections.forEach(this::end);
-        // The system frees a port when nobody waits there any more.
+        // The OS releases a port only when no thread is blocked in accept().
         for (Thread thread : accepting) {
             try {
                 thread.join();

@@ -24,14 +24,14 @@ import javax.net.ssl.TrustManager;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Begins connections between members. All use TLS, or none, whatever the schemes of peer URLs say. Then each side says which
- * messages it speaks, and the calling side which member it is. Thread-safe.
+ * Establishes peer connections. Either all or none use TLS, regardless of the peer URL schemes. Both sides then send
+ * their protocol version, and the caller also sends its member ID. Thread-safe.
  */
 final class PeerSockets {
-    /** "e3fx" and the version of all messages between members. */
+    /** "e3fx" followed by the peer protocol version. */
     private static final long GREETING = 0x65336678_00000004L;
 
-    /** A busy member may take a second or two to shake hands. */
+    /** A busy member may need a second or two for the handshake. */
     private static final Duration PATIENCE = Duration.ofSeconds(3);
 
     private static final int BUFFER_BYTES = 1 << 18;
@@ -41,10 +41,10 @@ final class PeerSockets {
     private final int mostBytes;
     private volatile @Nullable Version current;
 
-    /** The TLS context, and the content of the files that it was made of. */
+    /** A TLS context and the credentials it was built from. */
     private record Version(TlsCredentials credentials, SSLContext context) {}
 
-    /** The other side answers with messages that this member does not know. */
+    /** The peer uses an unknown protocol or protocol version. */
     static final class OtherReleaseException extends IOException {
         private static final long serialVersionUID = 1L;
 
@@ -54,33 +54,26 @@ final class PeerSockets {
     }
 
     /**
-     * A caller that has connected.
+     * An accepted connection.
      *
-     * @param wire the connection
-     * @param caller the member that it says it is; empty for a process that is no member yet
+     * @param caller the member ID that the caller claims; empty if it is not a member yet
      */
     record Guest(PeerConnection wire, Optional<MemberId> caller) {}
 
-    /**
-     * Creates them.
-     *
-     * @param tls empty without TLS
-     * @param mostBytes the longest message
-     */
     PeerSockets(Optional<PeerTls> tls, int mostBytes) {
         this.tls = tls;
         this.mostBytes = mostBytes;
     }
 
     /**
-     * Connects; blocks.
+     * Connects to a peer; blocks.
      *
-     * @param url its host must be in the certificate of the other side
-     * @param self this member; empty for a process that is no member yet
-     * @throws IOException when that did not work in time
+     * @param url with TLS, its host must match the peer's certificate
+     * @param self empty if this process is not a member yet
+     * @throws IOException if the connection fails or times out
      */
     PeerConnection connect(MemberUrl url, InetSocketAddress address, Optional<MemberId> self) throws IOException {
-        // Not a channel: an interrupt of any caller that is writing would close it for all.
+        // Not a SocketChannel: interrupting any writing thread would close it for all callers.
         Socket plain = new Socket(Proxy.NO_PROXY);
         try {
             prepare(plain);
@@ -102,9 +95,9 @@ final class PeerSockets {
     }
 
     /**
-     * Accepts a caller; blocks.
+     * Performs the server side of the handshake; blocks.
      *
-     * @throws IOException when the caller may not come in, or took too long
+     * @throws IOException if the caller is rejected or times out
      */
     Guest accept(SocketChannel channel) throws IOException {
         Socket plain = channel.socket();
@@ -116,7 +109,7 @@ final class PeerSockets {
         try {
             expectGreeting(in);
         } finally {
-            // The greeting tells a caller of another release that the releases differ.
+            // Reply even on a mismatch, so that the caller can detect the incompatible release.
             socket.getOutputStream().write(greeting);
         }
         long caller = in.readLong();
@@ -163,8 +156,8 @@ final class PeerSockets {
     }
 
     /**
-     * The TLS context; a new one when a file has changed. It resumes no session of the old one, so that a member whose
-     * certificate was revoked is checked again.
+     * Returns the TLS context, which is rebuilt when a file changes. Old sessions are then not resumed, so a revoked
+     * certificate is detected.
      */
     private SSLContext context(PeerTls speaking) {
         TlsCredentials credentials = speaking.credentials();

@@ -1,6 +1,6 @@
 /**
- * Calls between members: one connection for each direction, whole messages on it, TLS, and faults on purpose. The package
- * does not know what a message means.
+ * The transport for calls between members: one connection per direction, message framing, TLS and fault injection.
+ * Payloads are opaque to this package.
  */
 @NullMarked
 package io.e3fx.node.peer;

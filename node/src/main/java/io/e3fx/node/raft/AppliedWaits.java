@@ -6,7 +6,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
-/** The callers that wait until this member has applied an entry. Each bounds the time itself. Thread-safe. */
+/** Lets callers wait until this member has applied a log entry. Callers apply their own timeouts. Thread-safe. */
 final class AppliedWaits {
 
     /** The waiting calls, each with its Raft index. */
@@ -15,21 +15,21 @@ final class AppliedWaits {
     private record Wait(long raftIndex, CompletableFuture<Applied> result) {}
 
     /**
-     * Completes with a state that has this entry and all before it, on the apply thread or at once.
+     * Completes, immediately or on the apply thread, with a state that includes the entry at {@code raftIndex}.
      *
-     * @param applied the state of the moment
+     * @param applied supplies the current state
      */
     CompletableFuture<Applied> await(long raftIndex, Supplier<Applied> applied) {
         CompletableFuture<Applied> result = new CompletableFuture<>();
         Object key = new Object();
         waiting.put(key, new Wait(raftIndex, result));
         var _ = result.whenComplete((_, _) -> waiting.remove(key));
-        // Looks after joining, so that no step is missed.
+        // Check after registering, so that no update is missed.
         reached(applied.get());
         return result;
     }
 
-    /** Completes the waits that this new state ends. */
+    /** Completes the waits that the new state satisfies. */
     void reached(Applied now) {
         for (Wait wait : waiting.values()) {
             if (now.raftIndex() >= wait.raftIndex()) {

@@ -46,7 +46,10 @@ public final class ForceNewCluster {
     /** Exists during the rewrite, so that the next start finishes it, with or without the flag. */
     private final Path pending;
 
-    /** Exists from then until a start without the flag, so that a forgotten flag does not remove members again. */
+    /**
+     * Exists from the rewrite until the next start without the flag, so that a forgotten flag does not remove members
+     * again.
+     */
     private final Path done;
 
     /** Does not touch the data yet. */
@@ -61,11 +64,11 @@ public final class ForceNewCluster {
     }
 
     /**
-     * To be called at every start.
+     * Rewrites the data if requested or if a rewrite was interrupted. Must be called on every start.
      *
      * @param isRequested whether the flag is set
      * @return whether the data was rewritten
-     * @throws IOException with one line for the user
+     * @throws IOException with a one-line message for the user
      */
     public boolean run(boolean isRequested) throws IOException {
         boolean isDone = Files.exists(done);

@@ -26,11 +26,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Collects the commands that arrive while an entry is under way, and puts them together into the next one. One batch is in
- * flight at a time. It goes to the leader again and again until this member has applied it or its time is over. A batch that
- * comes into the log twice is applied once: the state knows the sequence of each member's last batch ({@link Mark}).
+ * Batches the commands that arrive while a log entry is in flight into the next entry. One batch is in flight at a
+ * time, and is resent to the leader until this member applies it or it times out. A duplicate in the log is applied
+ * only once, because the state records each member's last sequence number ({@link Mark}).
  *
- * <p>Thread-safe; a thread of its own sends the batches.
+ * <p>Thread-safe; a dedicated thread sends the batches.
  */
 final class GroupCommit implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(GroupCommit.class);
@@ -52,12 +52,12 @@ final class GroupCommit implements AutoCloseable {
 
     private final LongAdder failures = new LongAdder();
 
-    /** Brings a batch to the leader. */
+    /** Sends a batch to the leader. */
     interface Sender {
         /**
-         * Completes when the leader has applied the batch, or fails.
+         * Completes when the leader has applied the batch.
          *
-         * @return a future that fails with {@link NotCommittedException} when no member can have taken the batch
+         * @return a future that fails with {@link NotCommittedException} if the batch definitely was not accepted
          */
         CompletableFuture<Void> send(byte[] batch);
     }
@@ -94,7 +94,7 @@ final class GroupCommit implements AutoCloseable {
         return waiting.result;
     }
 
-    /** Answers the commands of a batch of this member; to be called on the apply thread. */
+    /** Completes the proposals in a batch if this member sent it. Must be called on the apply thread. */
     void applied(Batch batch, List<?> outcomes, Applied applied) {
         Flight current = flight;
         if (current == null || !batch.origin().equals(origin) || batch.sequence() != current.sequence) {
@@ -109,7 +109,8 @@ final class GroupCommit implements AutoCloseable {
     }
 
     /**
-     * Ends the batch under way when a snapshot that holds it has replaced the state: it was done, but its outcome is unknown.
+     * Fails the in-flight batch if an installed snapshot includes it: the batch was applied, but its results are
+     * unknown.
      */
     void replaced(Applied applied) {
         Flight current = flight;
@@ -123,7 +124,7 @@ final class GroupCommit implements AutoCloseable {
         }
     }
 
-    /** How many commands are not answered yet. */
+    /** Returns the number of commands awaiting a response. */
     long pending() {
         Flight current = flight;
         long flying = current == null
@@ -137,7 +138,7 @@ final class GroupCommit implements AutoCloseable {
         }
     }
 
-    /** How many commands were answered with a failure, or with an unknown outcome, since the start. */
+    /** Returns the number of commands since startup that failed or had an unknown outcome. */
     long failed() {
         return failures.sum();
     }
@@ -206,12 +207,12 @@ final class GroupCommit implements AutoCloseable {
             if (bring(next)) {
                 return;
             }
-            // No member has the batch, so commands whose time is over can leave it.
+            // No member accepted the batch, so timed-out commands can safely be removed from it.
             inTime = withoutOverdue(inTime);
         }
     }
 
-    /** Fails the commands whose time was over before any member got them. */
+    /** Fails the commands that timed out before any member received them, and returns the rest. */
     private List<Waiting<?>> withoutOverdue(List<Waiting<?>> batch) {
         long now = System.nanoTime();
         List<Waiting<?>> inTime = new ArrayList<>(batch.size());
@@ -225,7 +226,10 @@ final class GroupCommit implements AutoCloseable {
         return inTime;
     }
 
-    /** Sends the batch until the time of its oldest command is over; false when no member can have taken it by then. */
+    /**
+     * Resends the batch until it is applied or its oldest command times out. Returns false if it definitely was not
+     * accepted.
+     */
     private boolean bring(Flight next) throws InterruptedException {
         byte[] bytes = BatchCodec.encode(new Batch(
                 origin,
@@ -245,15 +249,17 @@ final class GroupCommit implements AutoCloseable {
         return true;
     }
 
-    /** Sends the batch once; true when a member may have taken it. Returns early when it has landed. */
+    /**
+     * Sends the batch once, and returns true if a member may have accepted it. Returns early once the batch is applied.
+     */
     private boolean attempt(Flight current, byte[] bytes, long deadline) throws InterruptedException {
-        // A second more for each 4 MiB: sending a large batch again only delays the first one.
+        // Allow an extra second per 4 MiB: resending a large batch would only delay the first copy.
         Duration patience = limits.attempt().plusSeconds(bytes.length >> 22);
         boolean maybeTaken = true;
         try {
             CompletableFuture.anyOf(current.landed, sender.send(bytes))
                     .get(upTo(patience, deadline), TimeUnit.NANOSECONDS);
-            // The leader has it; this member's own apply step is a moment behind.
+            // The leader has applied the batch; this member will apply it shortly.
             current.landed.get(upTo(patience, deadline), TimeUnit.NANOSECONDS);
             return true;
         } catch (TimeoutException e) {
@@ -261,7 +267,7 @@ final class GroupCommit implements AutoCloseable {
         } catch (ExecutionException e) {
             maybeTaken = !(e.getCause() instanceof NotCommittedException);
         } catch (RuntimeException e) {
-            // This thread must go on, or nothing would ever be written again.
+            // This thread must keep running, or all writes would stop.
             log.warn("cannot submit a batch", e);
         }
         try {
@@ -286,7 +292,7 @@ final class GroupCommit implements AutoCloseable {
     }
 
     private void fail(Waiting<?> one, Exception reason) {
-        // Counts first, so that a caller that hears of the failure finds it counted.
+        // Count first, so that the counter is up to date when the caller sees the failure.
         failures.increment();
         if (!one.result.completeExceptionally(reason)) {
             failures.decrement();

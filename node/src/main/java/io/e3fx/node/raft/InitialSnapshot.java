@@ -25,21 +25,19 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A file of {@code e3fx save} or {@code etcdctl snapshot save}. A new cluster begins with its keys, leases, users and roles; all
- * initial members take the same one.
- *
- * @param file where it is
+ * A file from {@code e3fx save} or {@code etcdctl snapshot save} that provides the keys, leases, users and roles of a
+ * new cluster. All initial members must use the same file.
  */
 public record InitialSnapshot(Path file) {
     private static final Logger log = LoggerFactory.getLogger(InitialSnapshot.class);
 
-    /** The place before the first entry that the founders put into the log. */
+    /** The position before the first log entry of the new cluster. */
     private static final TermIndex FIRST = TermIndex.valueOf(0, 0);
 
     /**
-     * Puts the snapshot where a founder without log and snapshot finds it; does nothing for any other member.
+     * Installs the snapshot if this is an initial member with no log and no snapshot; otherwise does nothing.
      *
-     * @throws IOException with one line for the user: the file cannot be read, or is no snapshot
+     * @throws IOException with a one-line message if the file is unreadable or not a snapshot
      */
     public void restore(RaftSettings settings) throws IOException {
         RaftSettings.Storage storage = settings.storage();

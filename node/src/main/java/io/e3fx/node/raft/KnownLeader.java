@@ -5,7 +5,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Optional;
 
-/** Remembers since when a leader is known. Thread-safe. */
+/** Tracks when and how often the leader has changed. Thread-safe. */
 final class KnownLeader {
     private final InstantSource clock;
     private Optional<MemberId> leader = Optional.empty();
@@ -17,7 +17,7 @@ final class KnownLeader {
         this.since = clock.instant();
     }
 
-    /** Notes the leader of this moment; the same leader as before changes nothing. */
+    /** Records the current leader, if it has changed. */
     synchronized void is(Optional<MemberId> now) {
         if (!now.equals(leader)) {
             leader = now;

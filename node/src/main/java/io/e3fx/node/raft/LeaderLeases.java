@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** Asks the leader about leases, again and again until it answers or the time for a request is over. Thread-safe. */
+/** Forwards lease requests to the leader, retrying until it responds or the request times out. Thread-safe. */
 final class LeaderLeases implements LeaseTimes {
     private final Supplier<Optional<MemberId>> leader;
     private final Function<MemberId, LeaseTimes> members;
@@ -19,12 +19,12 @@ final class LeaderLeases implements LeaseTimes {
     private final Executor later;
 
     /**
-     * Creates it.
+     * Creates a forwarder.
      *
-     * @param leader the leader, as far as this member knows
-     * @param members each answers if it leads, and fails otherwise
-     * @param most how long to go on asking
-     * @param pause between two attempts
+     * @param leader supplies the known leader
+     * @param members returns a member's lease service, which fails unless that member is the leader
+     * @param most how long to keep retrying
+     * @param pause the delay between attempts
      */
     LeaderLeases(
             Supplier<Optional<MemberId>> leader,

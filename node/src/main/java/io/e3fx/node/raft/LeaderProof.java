@@ -12,13 +12,13 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds out whether this member still leads, with no clock and no disk. A majority has the answered entries of a later term
- * in its logs, and a voter forgets neither its log nor the terms in it. So while a majority, asked now, knows of no later
- * term, no other leader has answered anything before now (the question of Raft's dissertation, section 6.4, by terms instead
- * of heartbeats).
+ * Confirms that this member is still the leader, without clocks or disk writes. Any entry acknowledged in a later term
+ * is in the logs of a majority, and voters never forget the terms in their logs. So if a majority reports no later
+ * term, no newer leader had acknowledged a write when the check began (Raft dissertation, section 6.4, using terms
+ * instead of heartbeats).
  *
- * <p>It asks the voters that made the last majority first, and the others only if those disagree or are slow. Thread-safe;
- * nothing blocks.
+ * <p>The voters of the previous majority are queried first, and the others only if those disagree or are slow.
+ * Thread-safe and non-blocking.
  */
 final class LeaderProof {
     private final MemberId self;
@@ -31,7 +31,7 @@ final class LeaderProof {
         /** Asks a voter for its term. */
         CompletableFuture<Term> term(MemberId voter);
 
-        /** Whether the answer is from this voter, with the data directory that its log is in. */
+        /** Whether the response comes from this voter and its registered data directory. */
         boolean isOf(MemberId voter, Term answer);
 
         /** Runs {@code action} unless {@code proof} completes soon. */
@@ -45,9 +45,9 @@ final class LeaderProof {
     }
 
     /**
-     * Completes when this member was the only leader from the beginning of its lead in {@code term} until after this call.
+     * Confirms that this member was the only leader from its election in {@code term} until after this call.
      *
-     * @return a future that fails when that is not certain; the caller bounds the time
+     * @return a future that fails if this cannot be confirmed; the caller must apply a timeout
      */
     CompletableFuture<Void> confirm(long term) {
         VoterConfiguration voters = configuration.get();
@@ -74,7 +74,7 @@ final class LeaderProof {
         return new NotCommittedException("cannot confirm that this member is the leader");
     }
 
-    /** One question to the voters. */
+    /** One round of term requests to the voters. */
     private final class Round {
         private final VoterConfiguration voters;
         private final Set<MemberId> agreeing = new HashSet<>();

@@ -5,8 +5,8 @@ import org.apache.ratis.statemachine.StateMachine;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The thread of Ratis that writes the log. While it has nothing to write it looks only once a second whether it should end; so
- * a member that stops ends it here instead of waiting. Thread-safe.
+ * Tracks Ratis's log writer thread. When idle, that thread checks for shutdown only once per second, so a stopping
+ * member interrupts it instead of waiting. Thread-safe.
  */
 final class LogThread implements StateMachine.DataApi {
     private static final CompletableFuture<Void> NOTHING = CompletableFuture.completedFuture(null);
@@ -14,14 +14,16 @@ final class LogThread implements StateMachine.DataApi {
     private volatile @Nullable Thread thread;
     private volatile boolean isInterrupted;
 
-    /** Ratis calls this before it forces entries to the disk; the state machine has no files of its own to force. */
+    /** Captures the log writer thread, which calls this before each fsync. The state machine has nothing to sync. */
     @Override
     public CompletableFuture<Void> flush(long logIndex) {
         thread = Thread.currentThread();
         return NOTHING;
     }
 
-    /** Interrupts the thread if it waits for work. An interrupt would break a write off, so a busy thread ends by itself. */
+    /**
+     * Interrupts the thread only if it is idle. An interrupt would abort a write, and a busy thread exits on its own.
+     */
     void endIfIdle() {
         Thread known = thread;
         if (known != null && known.getState() == Thread.State.TIMED_WAITING) {
@@ -30,7 +32,10 @@ final class LogThread implements StateMachine.DataApi {
         }
     }
 
-    /** Whether {@link #endIfIdle} has ended it. A write that began in that moment fails, and nobody counts on it. */
+    /**
+     * Whether {@link #endIfIdle} interrupted the thread. A write that raced with the interrupt fails, but nothing
+     * depends on it.
+     */
     boolean isInterrupted() {
         return isInterrupted;
     }

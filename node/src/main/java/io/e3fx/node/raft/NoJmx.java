@@ -5,14 +5,14 @@ import javax.management.MBeanServerBuilder;
 import javax.management.MBeanServerDelegate;
 
 /**
- * Keeps Ratis from Java's management beans while it starts. Ratis registers a bean that nobody reads; the first registration
- * has Java describe all that can be managed, down to the settings of the flight recorder: a tenth of a member's start. A tool
- * that connects later still finds Java's own beans. Must be public for Java to find it.
+ * Disables JMX while Ratis starts. Ratis registers an unused MBean, and the first registration initializes all platform
+ * MBeans, which takes a tenth of a member's startup time. Tools that connect later still see the platform MBeans.
+ * Public because the JDK instantiates it reflectively.
  */
 public final class NoJmx extends MBeanServerBuilder {
     private static final String BUILDER = "javax.management.builder.initial";
 
-    /** Begins; must be closed on the same thread, at once after the start. */
+    /** Disables JMX until the result is closed, which must happen on the same thread right after Ratis has started. */
     static Start duringStart() {
         boolean isFree = System.getProperties().putIfAbsent(BUILDER, NoJmx.class.getName()) == null;
         return () -> {
@@ -22,13 +22,13 @@ public final class NoJmx extends MBeanServerBuilder {
         };
     }
 
-    /** The start of Ratis; to be closed when it is over. */
+    /** The scope in which JMX is disabled. */
     interface Start extends AutoCloseable {
         @Override
         void close();
     }
 
-    /** Fails; Ratis notes that in its log, and goes on. */
+    /** Always throws; Ratis logs the failure and continues. */
     @Override
     public MBeanServer newMBeanServer(String defaultDomain, MBeanServer outer, MBeanServerDelegate delegate) {
         throw new IllegalStateException("JMX is disabled while a member starts");

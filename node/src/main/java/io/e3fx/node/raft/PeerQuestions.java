@@ -27,35 +27,25 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
 /**
- * The questions of a member before it takes part. Each goes to all peers at once, and blocks until the time is over at most.
- * Each throws an {@link UncheckedIOException} when so many peers speak another protocol that the rest are no majority.
+ * The requests that a member makes before it starts Raft. Each is sent to all peers in parallel and blocks for at most
+ * its timeout. Each throws an {@link UncheckedIOException} if too many peers use an incompatible protocol to form a
+ * quorum.
  */
 public final class PeerQuestions {
     private final PeerNetwork network;
 
-    /**
-     * Creates it, with the TLS of the other members.
-     *
-     * @param tls empty when they speak no TLS
-     */
     public PeerQuestions(Optional<PeerTls> tls) {
         this.network = new PeerNetwork(Optional.empty(), tls, Optional.empty(), PeerCalls.MOST_ANSWER_BYTES);
     }
 
-    /** A peer URL, and this member's introduction, if it makes one there. */
+    /** A peer URL and the handshake to send there, if any. */
     private record Call(MemberUrl url, Optional<Introduction> introduction) {
         byte[] request() {
             return introduction.map(Introduction::toBytes).orElse(new byte[0]);
         }
     }
 
-    /**
-     * Asks the peers what they know of the cluster.
-     *
-     * @param peers where members may be
-     * @param most how long to wait for peers that do not answer
-     * @return the answers; none from peers that are silent or speak other messages
-     */
+    /** Fetches the cluster info from each peer. Unresponsive and incompatible peers are omitted from the result. */
     public List<ClusterInfo> tell(Collection<MemberUrl> peers, Duration most) {
         List<Call> calls =
                 peers.stream().map(url -> new Call(url, Optional.empty())).toList();
@@ -63,14 +53,11 @@ public final class PeerQuestions {
     }
 
     /**
-     * Asks the members that this one knew when it last ran whether it was removed since.
+     * Asks the last known peers whether this member has been removed.
      *
-     * @param self this member
-     * @param cluster its cluster
-     * @param peers the file of what it knows of the others
-     * @param most how long to wait for members that do not answer
-     * @return whether a leader says that this member was removed and has no vote any more
-     * @throws IOException when the file cannot be read
+     * @param peers the file with the last known membership
+     * @return whether a leader reports that this member was removed and is no longer a voter
+     * @throws IOException if the file cannot be read
      */
     public boolean isRemoved(RaftSettings.Self self, RaftSettings.Cluster cluster, Path peers, Duration most)
             throws IOException {

@@ -22,13 +22,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Gives reads a state with all that was answered before they began. It takes the leader's commit index where the leader
- * quickly proves that it leads, and else a command through the log that changes nothing. Thread-safe; nothing blocks.
+ * Implements linearizable reads. Uses the leader's commit index if the leader can quickly confirm its leadership, and
+ * otherwise commits a no-op through the log. Thread-safe and non-blocking.
  */
 final class QuorumReads implements LeaderProof.Peers {
     private static final Logger log = LoggerFactory.getLogger(QuorumReads.class);
 
-    /** After this time the leader asks the voters that it left out, too. */
+    /** The delay after which the leader also queries the remaining voters. */
     private static final Duration SLOW = Duration.ofMillis(5);
 
     private final RaftSettings.Self self;
@@ -39,20 +39,15 @@ final class QuorumReads implements LeaderProof.Peers {
     private final SharedCall<Applied> barriers = new SharedCall<>(this::byLeadersIndex);
 
     /**
-     * One question at most is under way to each voter, so a silent voter is not asked over and over. There are as many as
-     * there were members.
+     * Limits each voter to one request in flight, so that an unresponsive voter is not flooded. Bounded by the number
+     * of members ever added.
      */
     private final Map<MemberId, SharedCall<Term>> questions = new ConcurrentHashMap<>();
 
     /**
-     * What the reads work with.
+     * The dependencies of linearizable reads.
      *
-     * @param clusterId the cluster of this member and its voters
-     * @param known the members, and their data directories
-     * @param control of Ratis
-     * @param links calls to the others
-     * @param machine applies what is committed
-     * @param throughLog the way that is always open: completes when a command that changes nothing was applied
+     * @param throughLog the fallback, which completes when a no-op command has been applied
      */
     record Parts(
             ClusterId clusterId,
@@ -63,10 +58,9 @@ final class QuorumReads implements LeaderProof.Peers {
             Supplier<CompletableFuture<Applied>> throughLog) {}
 
     /**
-     * Creates it.
+     * Creates the read path.
      *
-     * @param quick how long the questions, and then the applying of what is committed, may take together; after that the read
-     *     goes through the log
+     * @param quick the time allowed to obtain the read index and apply up to it, before a read falls back to the log
      */
     QuorumReads(RaftSettings.Self self, Parts parts, Duration quick) {
         this.self = self;
@@ -99,18 +93,18 @@ final class QuorumReads implements LeaderProof.Peers {
         return id.equals(self.member()) ? readIndex() : parts.links().readIndex(id, introduction(id), quick);
     }
 
-    /** Answers a member that follows this one; see {@link PeerCallHandler.Leader#readIndex}. */
+    /** Serves a read index request; see {@link PeerCallHandler.Leader#readIndex}. */
     CompletableFuture<Long> readIndex() {
         try {
             return provedIndex();
         } catch (RuntimeException e) {
-            // This member starts or ends.
+            // This member is starting or stopping.
             return CompletableFuture.failedFuture(e);
         }
     }
 
     private CompletableFuture<Long> provedIndex() {
-        // First the term: the voters then tell whether there is a leader of a later one.
+        // Read the term first; the voters then confirm that there is no later one.
         long term = parts.control().term();
         if (!parts.control().leads()) {
             return CompletableFuture.failedFuture(new NotCommittedException("this member is not the leader"));

@@ -29,12 +29,12 @@ import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.statemachine.SnapshotInfo;
 
-/** {@link Administration} by Ratis in this process. A member that does not lead asks the leader. Thread-safe. */
+/**
+ * Implements {@link Administration} on the embedded Ratis server. Followers forward leadership transfers to the leader.
+ * Thread-safe.
+ */
 final class RaftAdministration implements Administration {
-    /**
-     * How far behind a new leader may be. Writes wait while it catches up, so a member that is further behind must catch up
-     * first.
-     */
+    /** The maximum lag of a transfer target, because writes are blocked while it catches up. */
     private static final long MOST_ENTRIES_BEHIND = 1000;
 
     private static final Duration LOOK_AGAIN = Duration.ofMillis(10);
@@ -45,15 +45,6 @@ final class RaftAdministration implements Administration {
     private final AtomicLong callIds = new AtomicLong();
     private final Executor later = CompletableFuture.delayedExecutor(LOOK_AGAIN.toMillis(), TimeUnit.MILLISECONDS);
 
-    /**
-     * What the administration works with.
-     *
-     * @param machine the state
-     * @param senders to the followers
-     * @param links to the leader
-     * @param commits of this member
-     * @param timing how long things may take
-     */
     record Parts(
             ReplicatedState machine,
             LogSenders senders,
@@ -121,7 +112,7 @@ final class RaftAdministration implements Administration {
                 .orElseGet(() -> notPossible("the leader is not a member"));
     }
 
-    /** Waits until the other member leads. That it serves is known when a read barrier has passed through it. */
+    /** Waits until the target is the leader, and confirms with a read barrier that it is ready. */
     private void awaitLeader(MemberId member, long deadline, CompletableFuture<Leadership> result) {
         boolean isLeader =
                 consensus.leadership().leader().filter(member::equals).isPresent();
@@ -141,8 +132,8 @@ final class RaftAdministration implements Administration {
     }
 
     /**
-     * Hands this member's leadership over. Completes when this member no longer leads; mostly the other one leads then. Fails
-     * with {@link NotPossibleException} when this member leads as before.
+     * Transfers leadership. Completes when this member is no longer the leader; the target has usually been elected by
+     * then. Fails with {@link NotPossibleException} if leadership is unchanged.
      */
     CompletableFuture<Void> handOver(MemberId member) {
         RaftServer.Division division = consensus.division();
@@ -172,7 +163,7 @@ final class RaftAdministration implements Administration {
         return transfer(division, target);
     }
 
-    /** Hands this member's leadership over to the one of these voters that answers and has most of the log. */
+    /** Transfers leadership to the most up-to-date candidate that is responding. */
     CompletableFuture<Void> handOver(Set<MemberId> candidates) {
         Comparator<RaftDetails.Follower> later = Comparator.comparingLong(RaftDetails.Follower::matchIndex);
         return details().followers().stream()
@@ -201,7 +192,7 @@ final class RaftAdministration implements Administration {
         }
     }
 
-    /** On a busy machine Ratis may give up while the election is still under way. */
+    /** On a busy machine, Ratis may report a failure while the election is still in progress. */
     private static CompletableFuture<Void> transferred(RaftServer.Division division, RaftClientReply reply) {
         return reply.isSuccess() || !division.getInfo().isLeader()
                 ? CompletableFuture.completedFuture(null)

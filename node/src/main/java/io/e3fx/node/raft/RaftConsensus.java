@@ -72,7 +72,7 @@ import org.apache.ratis.util.ExitUtils;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Consensus by Apache Ratis in this process. Thread-safe. */
+/** Implements consensus with an embedded Apache Ratis server. Thread-safe. */
 public final class RaftConsensus implements Consensus, AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(RaftConsensus.class);
 
@@ -100,15 +100,13 @@ public final class RaftConsensus implements Consensus, AutoCloseable {
     private volatile boolean isRunning;
 
     /**
-     * Builds it; nothing runs before {@link #start}.
+     * Builds the server, which is idle until {@link #start}.
      *
-     * @param settings this member's part
-     * @param maxRequestBytes the size of the largest v3 request
-     * @param listener hears of each step of the state, on the apply thread
-     * @param measurements hears of what is done and how long it takes
-     * @param clock stamps read barriers, and tells since when a leader is known
-     * @param terminationListener hears when this member's life ends
-     * @throws IOException when log or snapshots cannot be opened
+     * @param maxRequestBytes the maximum v3 request size
+     * @param listener notified of each state change, on the apply thread
+     * @param clock timestamps read barriers and leader changes
+     * @param terminationListener notified when this member fails or is removed
+     * @throws IOException if the log or the snapshots cannot be opened
      */
     public RaftConsensus(
             RaftSettings settings,
@@ -228,8 +226,8 @@ public final class RaftConsensus implements Consensus, AutoCloseable {
     }
 
     /**
-     * Keeps Ratis from ending the process: it would do so without a word where its log is off, and in tests, too. This member
-     * reports the failure instead.
+     * Prevents Ratis from exiting the JVM, which it would do even in tests, and silently if its logging is off. This
+     * member reports the failure instead.
      */
     private static void keepRatisFromEndingTheProcess() {
         Thread.UncaughtExceptionHandler ours = Thread.getDefaultUncaughtExceptionHandler();
@@ -238,9 +236,9 @@ public final class RaftConsensus implements Consensus, AutoCloseable {
     }
 
     /**
-     * The first configuration, until Ratis has one in its log. A member that joins counts itself in, so that it can vote for
-     * others as soon as its vote counts, even if it has not heard of that yet; {@link MembershipMonitor} keeps it from
-     * standing itself.
+     * Returns the configuration to use until the log contains one. A joining member includes itself, so that it can
+     * grant votes even before it learns that it has become a voter; {@link MembershipMonitor} prevents it from
+     * campaigning.
      */
     private static List<RaftPeer> firstPeers(RaftSettings settings, ClusterInfo known) {
         MemberId self = settings.self().member();
@@ -255,7 +253,7 @@ public final class RaftConsensus implements Consensus, AutoCloseable {
         List<RaftPeer> first =
                 new ArrayList<>(peers.stream().map(RatisPeers::peer).toList());
         if (peers.stream().noneMatch(member -> member.id().equals(self))) {
-            // It was removed, but its vote may still be needed to commit the configuration without it.
+            // This member was removed, but its vote may still be needed to commit that configuration change.
             first.add(RatisPeers.peer(
                     self, "localhost", settings.port().listen().getFirst().getPort()));
         }
@@ -263,9 +261,9 @@ public final class RaftConsensus implements Consensus, AutoCloseable {
     }
 
     /**
-     * Opens the peer port and takes part from now on.
+     * Opens the peer port and starts Raft.
      *
-     * @throws IOException with one line for the user: log or snapshot damaged, or not readable
+     * @throws IOException with a one-line message if the log or snapshot is corrupt or unreadable
      */
     public void start() throws IOException {
         try (var _ = NoJmx.duringStart()) {
@@ -372,7 +370,7 @@ public final class RaftConsensus implements Consensus, AutoCloseable {
                         () -> CompletableFuture.failedFuture(new NotCommittedException("the leader is not a member")));
     }
 
-    /** Puts a batch into the log, if this member leads. */
+    /** Appends a batch to the log if this member is the leader. */
     private CompletableFuture<Void> takeAsLeader(byte[] batch) {
         if (!division().getInfo().isLeader()) {
             return CompletableFuture.failedFuture(new NotCommittedException("this member is not the leader"));
@@ -390,8 +388,7 @@ public final class RaftConsensus implements Consensus, AutoCloseable {
                 .setType(RaftClientRequest.writeRequestType())
                 .build();
         try {
-            // The division in this process takes requests itself; on the way through the server
-            // each would change threads.
+            // Call the division directly; going through the server would add a thread switch per request.
             RaftClientAsynchronousProtocol division = (RaftClientAsynchronousProtocol) division();
             return division.submitClientRequestAsync(request).thenCompose(RaftConsensus::answered);
         } catch (IOException | RuntimeException e) {
@@ -403,8 +400,8 @@ public final class RaftConsensus implements Consensus, AutoCloseable {
         if (reply.isSuccess()) {
             return CompletableFuture.completedFuture(null);
         }
-        // "Not leader" does not mean that: a deposed leader answers so for entries in its log,
-        // which the next leader may commit.
+        // "Not leader" is inconclusive: a deposed leader also returns it for appended entries, which its successor may
+        // commit.
         boolean surelyNot = reply.getException() instanceof LeaderNotReadyException
                 || reply.getException() instanceof LeaderSteppingDownException;
         return CompletableFuture.failedFuture(
@@ -413,12 +410,10 @@ public final class RaftConsensus implements Consensus, AutoCloseable {
                         : new IOException("the Raft log did not confirm the batch", reply.getException()));
     }
 
-    /** The operations beyond proposing and reading. */
     public Administration administration() {
         return administration;
     }
 
-    /** Takes changes of the membership. */
     public MembershipChanges memberChanges() {
         return members.requests();
     }
@@ -433,12 +428,11 @@ public final class RaftConsensus implements Consensus, AutoCloseable {
         return links.hash(member, request, timing.request());
     }
 
-    /** The times of leases; asks the leader. */
+    /** Returns a lease service that forwards to the leader. */
     public LeaseTimes leases() {
         return leases;
     }
 
-    /** The leases that this member counts while it leads. */
     public Lessor lessor() {
         return lessor;
     }
@@ -448,7 +442,7 @@ public final class RaftConsensus implements Consensus, AutoCloseable {
         return leaderWatch.changes();
     }
 
-    /** This member's part in the one group that there is. */
+    /** Returns this member's division of the single Raft group. */
     RaftServer.Division division() {
         try {
             return server.getDivision(groupId);
@@ -457,7 +451,7 @@ public final class RaftConsensus implements Consensus, AutoCloseable {
         }
     }
 
-    /** Serves the other members while this one leads. */
+    /** Handles the requests that peers send to the leader. */
     private final class TakingAsLeader implements PeerCallHandler.Leader {
         @Override
         public CompletableFuture<Void> take(byte[] batch) {
@@ -482,7 +476,6 @@ public final class RaftConsensus implements Consensus, AutoCloseable {
         }
     }
 
-    /** Hears the state machine. */
     private final class Events implements ReplicatedState.Observer {
         private final Measurements measurements;
 
@@ -500,7 +493,7 @@ public final class RaftConsensus implements Consensus, AutoCloseable {
             senders.committed(batch.origin().member());
             if (!applied.state().membership().equals(membership)) {
                 membership = applied.state().membership();
-                // Who joins may ask any member, and this one may end at once.
+                // Announce the commit now: a joining member may query any peer, and this member may be about to exit.
                 senders.followers().forEach(senders::committed);
             }
         }

@@ -5,19 +5,18 @@ import io.e3fx.node.raft.members.MembershipLimits;
 import java.time.Duration;
 
 /**
- * The bounds of this package, in one place, each with its reason.
+ * The limits of this package.
  *
- * @param batchCommands how many commands go into one entry: more gained nothing in measurements
- * @param batchBytes how large the commands of one entry may get together; a single command may be larger, up to the longest
- *     request that an API accepts
- * @param entryBytes how large an entry may get: one command of the largest size and its frame
- * @param cachedBytes how much of the newest entries is kept in memory, for followers that are a little behind
- * @param keptEntries how many entries before the snapshot are kept for followers that are a little behind
- * @param waitingCommands how many commands may wait for the entry under way; a further proposal is refused at once
- * @param waitingBytes how many bytes of commands may wait likewise
- * @param attempt how long one hand-over to the leader may take before it is tried again
- * @param retryPause how long to wait before trying again, when there is no leader, say
- * @param members the bounds of the membership
+ * @param batchCommands the maximum number of commands per entry; larger batches were no faster in benchmarks
+ * @param batchBytes the maximum total size of an entry's commands; a single command may exceed it, up to the maximum
+ *     request size
+ * @param entryBytes the maximum entry size: the largest command plus framing
+ * @param cachedBytes the size of the in-memory cache of recent entries, for slightly lagging followers
+ * @param keptEntries the number of entries retained before the snapshot, for slightly lagging followers
+ * @param waitingCommands the maximum number of queued commands; further proposals are rejected immediately
+ * @param waitingBytes the maximum total size of queued commands
+ * @param attempt the timeout for one attempt to send a batch to the leader
+ * @param retryPause the delay before a retry, for example while there is no leader
  */
 record RaftLimits(
         int batchCommands,
@@ -34,12 +33,12 @@ record RaftLimits(
     static final int MIN_ENTRY_BYTES = 12 << 20;
 
     /**
-     * How large a file of the log is. Ratis deletes whole files behind the snapshot, and a member that starts reads the files
-     * that are left: with small files that is little.
+     * The log segment size. Ratis purges only whole segments and reads all remaining ones on startup, so small segments
+     * keep startup fast.
      */
     private static final int SEGMENT_BYTES = 1 << 18;
 
-    /** One part in so many of the heap is for the newest entries of the log, and as much for waiting commands. */
+    /** The entry cache and the command queue each get a sixteenth of the heap. */
     private static final int PART = 16;
 
     /** The entry size that a command of {@code commandBytes} needs, with its framing. */
@@ -67,25 +66,25 @@ record RaftLimits(
                 MembershipLimits.DEFAULT);
     }
 
-    /** How large a file of the log gets; a larger entry has a file of its own. */
+    /** Returns the log segment size; a larger entry gets its own segment. */
     int segmentBytes() {
         return Math.min(SEGMENT_BYTES, cachedBytes);
     }
 
-    /** How many append requests may be on their way to one follower: about twice what is kept in memory. */
+    /** Returns the maximum number of in-flight appends per follower, which together hold about twice the cache size. */
     int unansweredAppends() {
         return Math.clamp(2L * cachedBytes / entryBytes, 2, 8);
     }
 
-    /** How long a message between members may get: one entry of the largest size or a piece of a snapshot, and its frame. */
+    /** Returns the maximum peer message size: the largest entry or snapshot chunk, plus framing. */
     int messageBytes() {
         return entryBytes + (2 << 20);
     }
 
     /**
-     * How many bytes of entries may wait for the log, and how many to be applied. The waiting entries are among those that
-     * memory keeps anyway, so the bound is the same; with the smallest heap it is one entry of the largest size and 1 MiB,
-     * because Ratis counts the entries to be applied by whole MiB.
+     * Returns the size limit of the write queue and of the apply queue. Queued entries are cached anyway, so this
+     * equals the cache size. The minimum is the largest entry plus 1 MiB, because Ratis counts unapplied entries in
+     * whole MiB.
      */
     int queuedBytes() {
         return Math.max(cachedBytes, entryBytes + (1 << 20));

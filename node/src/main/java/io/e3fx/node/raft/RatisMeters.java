@@ -20,9 +20,9 @@ import org.apache.ratis.server.metrics.SegmentedRaftLogMetrics;
 import org.apache.ratis.util.TimeDuration;
 
 /**
- * Replaces Ratis' own metrics. Ratis measures hundreds of values at each step; this class passes on those that {@link
- * Measurements} wants, and the rest costs nothing. Ratis finds it by its service file and makes one for the whole process, so
- * it tells members apart by their IDs. Thread-safe.
+ * Replaces Ratis's metrics implementation. Of the hundreds of metrics that Ratis records, those needed by {@link
+ * Measurements} are forwarded and the rest are no-ops. Ratis loads one instance per process as a service, so members
+ * are distinguished by ID. Thread-safe.
  */
 public final class RatisMeters extends MetricRegistries {
     private static final Timekeeper NOT_TIMED = () -> () -> 0;
@@ -30,17 +30,15 @@ public final class RatisMeters extends MetricRegistries {
 
     private final Map<String, Measurements> byMember = new ConcurrentHashMap<>();
 
-    /** The metrics of this process. */
     static RatisMeters ofThisProcess() {
         return (RatisMeters) MetricRegistries.global();
     }
 
-    /** Passes on the measurements of a member; to be called before its Ratis server is built. */
+    /** Starts forwarding a member's measurements. Must be called before its Ratis server is built. */
     void tell(MemberId member, Measurements measurements) {
         byMember.put(member.text(), measurements);
     }
 
-    /** Stops passing on the measurements of that member. */
     void forget(MemberId member) {
         byMember.remove(member.text());
     }
@@ -53,7 +51,7 @@ public final class RatisMeters extends MetricRegistries {
         return listener == null ? new Silent(info) : new Telling(info, listener);
     }
 
-    /** None is kept. */
+    /** Registries are not stored. */
     @Override
     public Optional<RatisMetricRegistry> get(MetricRegistryInfo info) {
         return Optional.empty();
@@ -66,7 +64,7 @@ public final class RatisMeters extends MetricRegistries {
 
     @Override
     public void clear() {
-        // None is kept.
+        // Registries are not stored.
     }
 
     @Override
@@ -81,20 +79,19 @@ public final class RatisMeters extends MetricRegistries {
 
     @Override
     public void addReporterRegistration(Consumer<RatisMetricRegistry> start, Consumer<RatisMetricRegistry> stop) {
-        // Nothing is reported by Ratis itself.
+        // Ratis's reporters are not used.
     }
 
     @Override
     public void enableJmxReporter() {
-        // Nothing is reported by Ratis itself.
+        // Ratis's reporters are not used.
     }
 
     @Override
     public void enableConsoleReporter(TimeDuration rate) {
-        // Nothing is reported by Ratis itself.
+        // Ratis's reporters are not used.
     }
 
-    /** Measures nothing. */
     private static class Silent implements RatisMetricRegistry {
         private final MetricRegistryInfo info;
 
@@ -119,7 +116,7 @@ public final class RatisMeters extends MetricRegistries {
 
         @Override
         public <T> void gauge(String name, Supplier<Supplier<T>> value) {
-            // Nobody looks.
+            // The value is never read.
         }
 
         @Override
@@ -128,7 +125,7 @@ public final class RatisMeters extends MetricRegistries {
         }
     }
 
-    /** Measures the forcing of the log. */
+    /** Measures the duration of log fsyncs. */
     private static final class Telling extends Silent {
         private final Measurements measurements;
 
@@ -152,16 +149,15 @@ public final class RatisMeters extends MetricRegistries {
         }
     }
 
-    /** Keeps no sum. */
     private static final class NotCounted implements LongCounter {
         @Override
         public void inc(long times) {
-            // Nobody looks.
+            // The value is never read.
         }
 
         @Override
         public void dec(long times) {
-            // Nobody looks.
+            // The value is never read.
         }
 
         @Override

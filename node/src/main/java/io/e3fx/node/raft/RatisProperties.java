@@ -11,7 +11,7 @@ import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.util.SizeInBytes;
 import org.apache.ratis.util.TimeDuration;
 
-/** How Ratis is set up, each departure from its defaults with its reason. */
+/** Configures Ratis, and documents each deviation from its defaults. */
 final class RatisProperties {
     private RatisProperties() {}
 
@@ -29,51 +29,51 @@ final class RatisProperties {
         RaftServerConfigKeys.Rpc.setTimeoutMin(properties, election);
         RaftServerConfigKeys.Rpc.setTimeoutMax(properties, of(timing.longestElection()));
         RaftServerConfigKeys.Rpc.setRequestTimeout(properties, of(timing.append()));
-        // A leader that was frozen for longer than an election takes is no leader any more.
+        // A leader that was paused for longer than the election timeout must step down.
         RaftServerConfigKeys.setSleepDeviationThreshold(properties, election);
-        // A leader that lost its followers may stand again as soon as other members may: it may be
-        // the only one whose log is long enough. By default it waits for 10 s.
+        // Let a leader that lost its followers campaign again as soon as the others can (the default is 10 s): it may
+        // be the only member with an up-to-date log.
         RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(properties, of(timing.longestElection()));
         // Otherwise Ratis closes a server after a minute's freeze, such as a laptop's sleep.
         RaftServerConfigKeys.setCloseThreshold(properties, TimeDuration.valueOf(3650, TimeUnit.DAYS));
-        // Batches have a sequence against repetition, so Ratis need not remember them.
+        // Batches are deduplicated by sequence number, so the retry cache is not needed.
         RaftServerConfigKeys.RetryCache.setExpiryTime(properties, TimeDuration.valueOf(1, TimeUnit.SECONDS));
     }
 
     private static void log(RaftProperties properties, RaftSettings.Storage storage, RaftLimits limits) {
         RaftServerConfigKeys.setStorageDir(properties, List.of(storage.log().toFile()));
-        // An entry for each commit costs a third of the speed; a LogSender tells followers.
+        // A metadata entry per commit costs a third of the throughput; LogSender sends the commit index instead.
         RaftServerConfigKeys.Log.setLogMetadataEnabled(properties, false);
-        // With it a follower acknowledges entries that it never gets (docs/ratis.md).
+        // With this option enabled, a follower acknowledges entries that it never received (docs/ratis.md).
         RaftServerConfigKeys.Log.setAppendEntriesComposeEnabled(properties, false);
-        // These go together: an entry must fit into the appender's buffer and the write buffer.
+        // An entry must fit in both the appender buffer and the write buffer.
         SizeInBytes entry = SizeInBytes.valueOf(limits.entryBytes());
         RaftServerConfigKeys.Log.Appender.setBufferByteLimit(properties, entry);
         RaftServerConfigKeys.Log.setWriteBufferSize(properties, SizeInBytes.valueOf(limits.entryBytes() + 4096L));
-        // By default either takes 64 MB, more than the smallest heap that a member may have.
+        // Both default to 64 MB, which exceeds the smallest supported heap.
         SizeInBytes queued = SizeInBytes.valueOf(limits.queuedBytes());
         RaftServerConfigKeys.Log.setQueueByteLimit(properties, queued);
         RaftServerConfigKeys.Write.setByteLimit(properties, queued);
         RaftServerConfigKeys.Log.setSegmentSizeMax(properties, SizeInBytes.valueOf(limits.segmentBytes()));
         RaftServerConfigKeys.Log.setPreallocatedSize(properties, SizeInBytes.valueOf(limits.segmentBytes()));
-        // Memory keeps entries for followers that are only a little behind.
+        // Cache recent entries for slightly lagging followers.
         RaftServerConfigKeys.Log.setSegmentCacheNumMax(properties, limits.cachedBytes() / limits.segmentBytes());
         RaftServerConfigKeys.Log.setSegmentCacheSizeMax(properties, SizeInBytes.valueOf(limits.cachedBytes()));
-        // Purge as soon as a whole file is behind the snapshot.
+        // Purge a segment as soon as a snapshot covers it.
         RaftServerConfigKeys.Log.setPurgeGap(properties, 1);
     }
 
     private static void snapshots(RaftProperties properties, RaftSettings.Storage storage, RaftLimits limits) {
         RaftServerConfigKeys.Snapshot.setAutoTriggerEnabled(properties, true);
-        // Ratis asks with each entry from here on; SnapshotSchedule decides.
+        // Past this threshold Ratis requests a snapshot after every entry; SnapshotSchedule decides when to take one.
         RaftServerConfigKeys.Snapshot.setAutoTriggerThreshold(properties, Math.min(100, storage.snapshotEntries()));
-        // A member that stops writes its snapshot itself, where that pays.
+        // The state machine takes its own snapshot on shutdown, if that is worthwhile.
         RaftServerConfigKeys.Snapshot.setTriggerWhenStopEnabled(properties, false);
-        // A follower that is further behind gets the snapshot. Without this setting the log of a
-        // pair with one member down grows for ever.
+        // Followers that need purged entries get a snapshot. Otherwise the log would grow without bound while a member
+        // is down.
         RaftServerConfigKeys.Log.setPurgeUptoSnapshotIndex(properties, true);
         RaftServerConfigKeys.Log.setPurgePreservationLogNum(properties, limits.keptEntries());
-        // Some pieces of a snapshot are on their way at a time; by default each has 16 MB.
+        // Several snapshot chunks may be in flight at once, and the default size is 16 MB.
         RaftServerConfigKeys.Log.Appender.setSnapshotChunkSizeMax(properties, SizeInBytes.valueOf("1MB"));
     }
 

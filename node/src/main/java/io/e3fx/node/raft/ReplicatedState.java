@@ -66,33 +66,31 @@ final class ReplicatedState extends BaseStateMachine {
 
     private volatile Applied applied;
 
-    /** The Raft index of the newest entry in the state. Written and read by the apply thread, and before it begins. */
+    /** The index of the last applied entry. Confined to the apply thread after initialization. */
     private long newestIndex = RaftLog.INVALID_LOG_INDEX;
 
     /** The Raft index of the newest snapshot from a leader. Written and read by the apply thread. */
     private long installedIndex = RaftLog.INVALID_LOG_INDEX;
 
-    /** Hears of this member's own batches and of its life. Called on Ratis' threads: must not block. */
+    /** Notified of applied batches and lifecycle events. Called on Ratis's threads; must not block. */
     interface Observer {
-        /** A batch of any member was applied; no outcomes when it had been applied before. */
+        /** Called for every member's batches; {@code outcomes} is empty for a duplicate. */
         void batchApplied(Batch batch, List<?> outcomes, Applied applied);
 
-        /** Applying an entry to the state took this long. */
         void entryApplied(Duration took);
 
         /** The state was replaced by another member's snapshot. */
         void stateReplaced(Applied applied);
 
-        /** A snapshot of this member is on the disk. On the snapshot writer's thread. */
+        /** Called on the snapshot writer thread once a local snapshot is on disk. */
         void snapshotTaken(Duration took);
 
-        /** Another member leads, or none. */
         void leaderChanged(Optional<MemberId> leader);
 
-        /** No entry is applied any more: this member was closed, or Ratis met an error that it does not report. */
+        /** Called when the state machine stops, on shutdown or after an error that Ratis does not report. */
         void stopped();
 
-        /** This member cannot go on: its log or its state failed. */
+        /** Called on a fatal error in the log or the state machine. */
         void failed(String what, Throwable cause);
     }
 
@@ -117,7 +115,7 @@ final class ReplicatedState extends BaseStateMachine {
         return applied;
     }
 
-    /** Completes with a state that has this entry and all before it. The caller bounds the time. */
+    /** Completes with a state that includes the entry at {@code raftIndex}. The caller must apply a timeout. */
     CompletableFuture<Applied> appliedUpTo(long raftIndex) {
         return waits.await(raftIndex, this::applied);
     }
@@ -129,8 +127,8 @@ final class ReplicatedState extends BaseStateMachine {
     }
 
     /**
-     * Prepares for another member's snapshot, which has arrived whole and is about to replace ours. When this fails, Ratis
-     * leaves the state machine paused, and calls again for the next snapshot.
+     * Prepares to install a fully received snapshot. If the installation fails, Ratis leaves the state machine paused
+     * and calls this again for the next snapshot.
      */
     @Override
     public void pause() {
@@ -206,7 +204,7 @@ final class ReplicatedState extends BaseStateMachine {
             apply(batch, entry.getIndex(), entry.getTerm());
             schedule.applied(batch.commands().size(), data.size());
         } catch (NoRoomException | RuntimeException e) {
-            // A member that is down is better than one that differs.
+            // A stopped member is safer than one that diverges.
             observer.failed("cannot apply Raft log entry " + entry.getIndex(), e);
             return CompletableFuture.failedFuture(e);
         }
@@ -240,7 +238,7 @@ final class ReplicatedState extends BaseStateMachine {
         waits.reached(applied);
     }
 
-    /** Notes an entry. Ratis passes every entry, one after the other. */
+    /** Records an applied entry. Ratis must deliver every entry, in order. */
     private void advance(long raftIndex) {
         if (raftIndex != newestIndex + 1) {
             throw new IllegalStateException(
@@ -263,14 +261,14 @@ final class ReplicatedState extends BaseStateMachine {
     }
 
     /**
-     * Hands the state to the writer if a snapshot is due, and returns the Raft index of the one that was finished since the
-     * last call. Ratis asks again with every entry until the answer is new enough.
+     * Starts a background snapshot if one is due, and returns the index of any snapshot finished since the last call.
+     * Ratis calls this after every entry until the returned index is recent enough.
      */
     @Override
     public long takeSnapshot() {
         long finished = finishedIndex.getAndSet(RaftLog.INVALID_LOG_INDEX);
         if (finished <= installedIndex) {
-            // A leader's snapshot came meanwhile; it is newer, and Ratis counts from it.
+            // A newer snapshot from the leader was installed in the meantime, and Ratis counts from its index.
             finished = RaftLog.INVALID_LOG_INDEX;
         }
         if (finished == RaftLog.INVALID_LOG_INDEX
@@ -281,7 +279,7 @@ final class ReplicatedState extends BaseStateMachine {
                 try {
                     var _ = write();
                 } catch (IOException _) {
-                    // The observer has heard of it; Ratis asks again.
+                    // Already logged; Ratis will request another snapshot.
                 } finally {
                     writing.set(false);
                 }
@@ -312,7 +310,7 @@ final class ReplicatedState extends BaseStateMachine {
         return result;
     }
 
-    /** On the writer's thread. */
+    /** Runs on the snapshot writer thread. */
     private Administration.Snapshot write() throws IOException {
         Applied snapshot = applied;
         long startNanos = System.nanoTime();

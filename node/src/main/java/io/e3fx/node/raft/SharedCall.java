@@ -7,28 +7,28 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A question that many callers share. Callers that come while a question is under way wait for the next one, because theirs
- * must begin after they came. So one question at most is under way. Thread-safe; nothing blocks.
+ * Coalesces concurrent calls so that at most one request is in flight. Callers that arrive during a request share the
+ * next one, because they need a request that started after they arrived. Thread-safe and non-blocking.
  *
- * @param <T> the answer
+ * @param <T> the response type
  */
 final class SharedCall<T> {
     private final Supplier<CompletableFuture<T>> question;
 
-    // Guarded by this. There is a next question only while one runs.
+    // Guarded by this. {@code next} is non-null only while a request is running.
     private @Nullable CompletableFuture<T> running;
     private @Nullable CompletableFuture<T> next;
 
     /**
-     * Creates it.
+     * Creates a shared call.
      *
-     * @param question answers or fails within a bounded time
+     * @param question must complete or fail within a bounded time
      */
     SharedCall(Supplier<CompletableFuture<T>> question) {
         this.question = question;
     }
 
-    /** The answer to a question that begins after this call. */
+    /** Returns the response to a request that starts after this call. */
     CompletableFuture<T> ask() {
         CompletableFuture<T> mine;
         synchronized (this) {
@@ -46,8 +46,8 @@ final class SharedCall<T> {
     }
 
     /**
-     * Asks until no caller waits. It loops, because a question may be answered at once, and the next one too, as long as
-     * callers arrive.
+     * Sends requests until no caller is waiting. Loops instead of recursing, because any number of requests in a row
+     * may complete synchronously.
      */
     private void run(@Nullable CompletableFuture<T> first) {
         CompletableFuture<T> round = first;
@@ -66,14 +66,14 @@ final class SharedCall<T> {
         try {
             return question.get();
         } catch (Throwable e) {
-            // Without an answer the callers of the next question would wait for ever.
+            // Otherwise the callers waiting for the next request would hang.
             return CompletableFuture.failedFuture(e);
         }
     }
 
-    /** Ends a round with its answer, and returns the next round. */
+    /** Completes a round with its response and returns the next round, if any. */
     private @Nullable CompletableFuture<T> finish(CompletableFuture<T> round, CompletableFuture<T> answer) {
-        // First the answer: a caller that asks again at once then joins the next round.
+        // Complete first, so that a caller that immediately calls again joins the next round.
         if (answer.state() == Future.State.SUCCESS) {
             round.complete(answer.resultNow());
         } else {

@@ -1,20 +1,20 @@
 package io.e3fx.node.raft;
 
 /**
- * Says when the next snapshot is due. A member that starts applies the log behind its snapshot in cold code, some thousand
- * changes a second, so the schedule keeps that part short. It lets the log grow by as much as the last snapshot is long, so
- * that a few changes do not write many keys again. Confined to the apply thread.
+ * Decides when the next snapshot is due. On startup a member replays the log after its snapshot before the JIT has
+ * warmed up, at a few thousand changes per second, so that part of the log is kept short. It may grow to the size of
+ * the last snapshot, so that a few changes do not rewrite a large keyspace. Confined to the apply thread.
  */
 final class SnapshotSchedule {
     private static final long MIN_CHANGES = 1_000;
 
-    /** Large values fill the disk long before there are so many changes. */
+    /** Large values would fill the disk long before the change threshold is reached. */
     private static final long MIN_BYTES = 64L << 20;
 
-    /** A start applies fewer changes than these in no time. */
+    /** Replaying fewer changes than this takes negligible time. */
     private static final long MIN_CHANGES_AT_THE_END = 100;
 
-    /** A start takes as long for one byte of the log as for many of a snapshot. */
+    /** The startup cost of a log byte relative to a snapshot byte. */
     private static final long SNAPSHOT_BYTES_PER_LOG_BYTE = 32;
 
     private final long maxChanges;
@@ -22,21 +22,21 @@ final class SnapshotSchedule {
     private long bytes;
 
     /**
-     * Creates it.
+     * Creates a schedule.
      *
-     * @param maxChanges behind so many changes one is due however short they are
+     * @param maxChanges the number of changes after which a snapshot is due, regardless of their size
      */
     SnapshotSchedule(long maxChanges) {
         this.maxChanges = maxChanges;
     }
 
-    /** An entry of the log with so many changes was applied. */
+    /** Records an applied log entry. */
     void applied(int entryChanges, int entryBytes) {
         changes += entryChanges;
         bytes += entryBytes;
     }
 
-    /** Whether a snapshot is due, when the newest one is {@code snapshotBytes} long. */
+    /** Whether a snapshot is due, given the size of the latest one. */
     boolean isDue(long snapshotBytes) {
         return changes >= maxChanges || ((changes >= MIN_CHANGES || bytes >= MIN_BYTES) && bytes > snapshotBytes);
     }
@@ -46,7 +46,7 @@ final class SnapshotSchedule {
         return changes >= MIN_CHANGES_AT_THE_END && bytes > snapshotBytes / SNAPSHOT_BYTES_PER_LOG_BYTE;
     }
 
-    /** Notes that a snapshot with all that was applied is there, or is being written. */
+    /** Resets the counters when a snapshot of the current state is started or loaded. */
     void begin() {
         changes = 0;
         bytes = 0;

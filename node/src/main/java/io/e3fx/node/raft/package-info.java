@@ -1,9 +1,9 @@
 /**
- * Consensus by Apache Ratis, which only this package and those below it know. {@link io.e3fx.node.raft.RaftConsensus} puts
- * commands into the replicated log in batches, applies what is committed, writes and installs snapshots, and talks to the
- * other members' peer URLs. docs/ratis.md lists where it goes beyond Ratis.
+ * Consensus based on Apache Ratis, which is used only by this package and its subpackages. {@link
+ * io.e3fx.node.raft.RaftConsensus} batches commands into the replicated log, applies committed entries, writes and
+ * installs snapshots, and communicates with peers. docs/ratis.md lists the additions to Ratis.
  *
- * <p>The peer port offers the calls between members alone, not Ratis' services for clients and administrators.
+ * <p>The peer port serves only calls between members, not Ratis's client and admin services.
  */
 @NullMarked
 package io.e3fx.node.raft;

@@ -5,9 +5,9 @@ import io.prometheus.metrics.core.metrics.Counter;
 import io.prometheus.metrics.core.metrics.Histogram;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 
-/** Calls of the v3 API by method and outcome, under the names that servers in Go give them. Thread-safe. */
+/** Metrics of v3 calls by method and status, with the names that Go gRPC servers use. Thread-safe. */
 public final class CallMetrics {
-    /** From 5 ms to 10 s, as etcd's. */
+    /** From 5 ms to 10 s, as in etcd. */
     private static final double[] SECONDS = {0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10};
 
     private final Counter started;
@@ -60,7 +60,7 @@ public final class CallMetrics {
         return new Method(type, path.substring(1, end), path.substring(end + 1));
     }
 
-    /** The calls of one method. */
+    /** Records the calls of one method. */
     public final class Method {
         private final String type;
         private final String service;
@@ -74,22 +74,22 @@ public final class CallMetrics {
             this.begun = started.labelValues(type, service, name);
         }
 
-        /** One began. */
+        /** Records the start of a call. */
         public void began() {
             begun.inc();
         }
 
-        /** A message of a client, of so many bytes. */
+        /** Records the size of a request message. */
         public void received(int bytes) {
             received.inc(bytes);
         }
 
-        /** A message to a client, of so many bytes. */
+        /** Records the size of a response message. */
         public void sent(int bytes) {
             sent.inc(bytes);
         }
 
-        /** One ended with this status, in Go's words, after {@code nanos}. */
+        /** Records the end of a call, with its duration and the Go name of its status code. */
         public void ended(String code, long nanos) {
             handling.labelValues(type, service, name).observe(nanos / 1e9);
             handled.labelValues(type, service, name, code).inc();

@@ -5,29 +5,29 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * How this member's append requests to its followers went, since the start of the process and over all its times as leader
+ * Statistics of append requests to followers, over all of this member's terms as leader since the process started
  * ({@code /v2/stats/leader}). Thread-safe.
  */
 public final class FollowerStats {
-    /** Grows by the members that this process ever led, a handful. */
+    /** Never pruned, since a process only ever has a few followers. */
     private final Map<String, Counters> byFollower = new ConcurrentHashMap<>();
 
     /**
-     * Counts an append request that was answered.
+     * Records an append request that got a response.
      *
-     * @param follower the member's ID
-     * @param latency from sending to the answer
+     * @param follower the member ID
+     * @param latency the round-trip time
      */
     public void answered(String follower, Duration latency) {
         counters(follower).answered(latency);
     }
 
-    /** Counts an append request that failed, or was not answered in time. */
+    /** Records an append request that failed or timed out. */
     public void failed(String follower) {
         counters(follower).failed();
     }
 
-    /** The figures of one follower; all 0 if this member never led it. */
+    /** Returns a follower's statistics; the counts are zero if this member was never its leader. */
     public Reading of(String follower) {
         return byFollower.getOrDefault(follower, new Counters()).read();
     }
@@ -37,22 +37,17 @@ public final class FollowerStats {
     }
 
     /**
-     * One look at the counters of one follower.
+     * A snapshot of one follower's statistics.
      *
-     * @param latency of those answered
-     * @param successes requests that were answered
-     * @param failures requests that were not
+     * @param latency covers only successful requests
      */
     public record Reading(Latency latency, long successes, long failures) {}
 
     /**
-     * How long answers took, in milliseconds.
+     * Round-trip times in milliseconds.
      *
-     * @param current the newest
-     * @param average of all
-     * @param standardDeviation of all
-     * @param minimum the shortest; 2^63 before the first, as etcd has it
-     * @param maximum the longest
+     * @param current the latest sample
+     * @param minimum 2^63 before the first sample, as in etcd
      */
     public record Latency(double current, double average, double standardDeviation, double minimum, double maximum) {}
 
@@ -81,7 +76,7 @@ public final class FollowerStats {
         synchronized Reading read() {
             double average = successes == 0 ? 0 : sum / successes;
             double meanSquare = successes == 0 ? 0 : sumOfSquares / successes;
-            // Rounding may leave a tiny negative number where all were alike.
+            // Rounding can make the variance slightly negative if all samples are equal.
             double variance = Math.max(0, meanSquare - average * average);
             Latency latency = new Latency(current, average, Math.sqrt(variance), minimum, maximum);
             return new Reading(latency, successes, failures);

@@ -20,11 +20,11 @@ import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.stream.Stream;
 
 /**
- * Requests of clients by endpoint, method and status, and how long they took. Thread-safe; counting one takes no lock and
- * no look-up by label.
+ * Counts and latencies of client requests by endpoint, method and status. Thread-safe; recording a request needs no
+ * lock or label lookup.
  */
 public final class HttpMetrics {
-    /** From half a millisecond to two seconds, as etcd's. */
+    /** From 0.5 ms to 2 s, as in etcd. */
     private static final double[] SECONDS = Buckets.doubling(0.0005, 13);
 
     private static final int STATUSES = 600;
@@ -42,7 +42,7 @@ public final class HttpMetrics {
         AUTH,
         STATS,
         ADMIN,
-        /** Version, health, metrics and whatever else. */
+        /** Version, health, metrics and all remaining paths. */
         OTHER;
 
         private String label() {
@@ -68,11 +68,10 @@ public final class HttpMetrics {
     }
 
     /**
-     * Counts a request that was answered.
+     * Records a completed request.
      *
-     * @param method as it was sent; uncommon ones are counted together
-     * @param status of the answer
-     * @param nanos how long it took
+     * @param method the HTTP method; uncommon methods share one label
+     * @param nanos the latency
      */
     public void answered(Endpoint endpoint, String method, int status, long nanos) {
         Map<String, Line> ofEndpoint = lines.getOrDefault(endpoint, Map.of());
@@ -85,7 +84,7 @@ public final class HttpMetrics {
         }
     }
 
-    /** Under etcd's names, from the same numbers: its requests are those about keys. */
+    /** Derives etcd's HTTP metrics, which cover only key requests. */
     List<MetricSnapshot> asEtcd() {
         SortedMap<String, Long> received = new TreeMap<>();
         CounterSnapshot.Builder failed = CounterSnapshot.builder()
@@ -130,7 +129,7 @@ public final class HttpMetrics {
         return succeeded.build();
     }
 
-    /** One endpoint and method. */
+    /** The data points of one endpoint and method, by status. */
     private final class Line {
         private final Endpoint endpoint;
         private final String method;
@@ -152,7 +151,7 @@ public final class HttpMetrics {
         }
     }
 
-    /** Several data points in one. */
+    /** Adds up histogram data points. */
     private static final class Sum {
         private final long[] counts = new long[SECONDS.length + 1];
         private double seconds;

@@ -12,11 +12,11 @@ import java.io.OutputStream;
 import java.time.Duration;
 
 /**
- * The metrics of this member for Prometheus. They have etcd's names where etcd has the same thing, so that its dashboards
- * work, and others begin with {@code e3fx_}. Thread-safe.
+ * This member's Prometheus metrics. Metrics that etcd also has use etcd's names, so that existing dashboards work; the
+ * others start with {@code e3fx_}. Thread-safe.
  */
 public final class Metrics {
-    /** From a millisecond to eight seconds, as etcd's for its disk. */
+    /** From 1 ms to 8 s, like etcd's disk histograms. */
     private static final double[] DISK_SECONDS = Buckets.doubling(0.001, 14);
 
     private static final PrometheusTextFormatWriter WRITER =
@@ -57,66 +57,59 @@ public final class Metrics {
                 .register(registry);
     }
 
-    /** Requests of clients. */
     public HttpMetrics http() {
         return http;
     }
 
-    /** Calls of the v3 API. */
+    /** Returns the metrics of v3 calls. */
     public CallMetrics calls() {
         return calls;
     }
 
-    /** Traffic with other members. */
     public PeerMetrics peers() {
         return peers;
     }
 
-    /** A watch was asked for. */
     public void watchRequested() {
         watchRequests.inc();
     }
 
-    /** The log was forced to the disk. */
+    /** Records the duration of a Raft log fsync. */
     public void logForced(Duration took) {
         logForced.observe(took.toNanos() / 1e9);
     }
 
-    /** A log entry was applied to the store. */
+    /** Records the time taken to apply a log entry. */
     public void entryApplied(Duration took) {
         entryApplied.observe(took.toNanos() / 1e9);
     }
 
-    /** A v3 put was applied. */
+    /** Counts an applied v3 put. */
     public void putApplied() {
         puts.inc();
     }
 
-    /** A v3 range deletion was applied. */
+    /** Counts an applied v3 range deletion. */
     public void deleteApplied() {
         deletes.inc();
     }
 
-    /** A v3 transaction was applied. */
+    /** Counts an applied v3 transaction. */
     public void txnApplied() {
         txns.inc();
     }
 
-    /** A snapshot was written. */
+    /** Records the time taken to write a snapshot. */
     public void snapshotTaken(Duration took) {
         snapshotTaken.observe(took.toNanos() / 1e9);
     }
 
-    /** The type of what {@link #writeTo} writes. */
+    /** Returns the content type of the output of {@link #writeTo}. */
     public static String contentType() {
         return WRITER.getContentType();
     }
 
-    /**
-     * Writes all that was measured, as text for Prometheus. Takes some milliseconds.
-     *
-     * @param status how the member stands at this moment
-     */
+    /** Writes all metrics in the Prometheus text format. Takes a few milliseconds. */
     public void writeTo(OutputStream target, MemberStatus status) throws IOException {
         MetricSnapshots.Builder all = MetricSnapshots.builder();
         registry.scrape().forEach(all::metricSnapshot);

@@ -9,9 +9,9 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** The traffic between this member and each other one, under etcd's names. Thread-safe. */
+/** Per-peer traffic metrics, with etcd's names. Thread-safe. */
 public final class PeerMetrics {
-    /** From a tenth of a millisecond to three seconds, as etcd's. */
+    /** From 0.1 ms to 3 s, as in etcd. */
     private static final double[] SECONDS = Buckets.doubling(0.0001, 16);
 
     private final Histogram roundTrips;
@@ -19,7 +19,7 @@ public final class PeerMetrics {
     private final Counter receivedBytes;
     private final Counter failures;
 
-    /** Grows by the members that this process ever had to do with, a handful. */
+    /** Never pruned, since a process only ever has a few peers. */
     private final Map<String, Peer> peers = new ConcurrentHashMap<>();
 
     private record Peer(
@@ -52,22 +52,22 @@ public final class PeerMetrics {
         return Counter.builder().name(name).help(help).labelNames(label).withoutExemplars();
     }
 
-    /** Entries or a heartbeat were answered. */
+    /** Records the round-trip time of an append request or heartbeat. */
     public void answered(String member, Duration roundTrip) {
         peer(member).roundTrips().observe(roundTrip.toNanos() / 1e9);
     }
 
-    /** Entries or a heartbeat were not answered. */
+    /** Counts an append request or heartbeat that got no response. */
     public void failed(String member) {
         peer(member).failures().inc();
     }
 
-    /** Entries went to that member. */
+    /** Records the size of entries sent to a member. */
     public void sent(String member, long bytes) {
         peer(member).sentBytes().inc(bytes);
     }
 
-    /** Entries came from that member. */
+    /** Records the size of entries received from a member. */
     public void received(String member, long bytes) {
         peer(member).receivedBytes().inc(bytes);
     }

@@ -6,18 +6,18 @@ import java.util.Objects;
 import java.util.concurrent.atomic.LongAdder;
 
 /**
- * How often clients have read keys through this member ({@code /v2/stats/store}); watches are no reads. Begins with what an
- * earlier life of the member had counted. Thread-safe.
+ * Counts the key reads served by this member, excluding watches ({@code /v2/stats/store}). Continues from the counts of
+ * its previous runs. Thread-safe.
  */
 public final class ReadCounts {
     private final Reading before;
     private final Map<Depth, Counters> sinceStart = new EnumMap<>(Depth.class);
 
-    /** How much was asked for. */
+    /** Whether a read is recursive. */
     public enum Depth {
         /** One node. */
         NODE,
-        /** A node and all below it. */
+        /** A node and its descendants. */
         TREE
     }
 
@@ -27,7 +27,7 @@ public final class ReadCounts {
         }
     }
 
-    /** Goes on from {@code before}. */
+    /** Continues counting from {@code before}. */
     public ReadCounts(Reading before) {
         this.before = before;
         for (Depth depth : Depth.values()) {
@@ -35,17 +35,17 @@ public final class ReadCounts {
         }
     }
 
-    /** There was such a node. */
+    /** Counts a read that found its node. */
     public void found(Depth depth) {
         counters(depth).found().increment();
     }
 
-    /** There was no such node. */
+    /** Counts a read of a node that does not exist. */
     public void missed(Depth depth) {
         counters(depth).missed().increment();
     }
 
-    /** The counts of this life. */
+    /** Returns the counts since this process started. */
     public Reading sinceStart(Depth depth) {
         return counters(depth).read();
     }
@@ -54,19 +54,18 @@ public final class ReadCounts {
         return Objects.requireNonNull(sinceStart.get(depth), "counters are required for each depth");
     }
 
-    /** The counts of all lives of this member. */
+    /** Returns the total counts, including previous runs. */
     public Reading read() {
         return before.plus(sinceStart(Depth.NODE)).plus(sinceStart(Depth.TREE));
     }
 
     /**
-     * One look at the counters.
+     * A snapshot of the counters.
      *
      * @param found reads that found a node
      * @param missed reads that found none
      */
     public record Reading(long found, long missed) {
-        /** Nothing was read yet. */
         public static final Reading NONE = new Reading(0, 0);
 
         private Reading plus(Reading other) {

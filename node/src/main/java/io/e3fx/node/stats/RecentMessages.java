@@ -4,8 +4,8 @@ import java.time.Duration;
 import java.time.Instant;
 
 /**
- * The newest messages of one direction, to tell a rate from, as etcd does: over the last {@value #CAPACITY} messages, and
- * forgotten when the last of them is more than a second ago. Confined to its owner's lock.
+ * Computes the message rate in one direction as etcd does: over the last {@value #CAPACITY} messages, reset if the
+ * latest is more than a second old. Guarded by its owner's lock.
  */
 final class RecentMessages {
     private static final int CAPACITY = 200;

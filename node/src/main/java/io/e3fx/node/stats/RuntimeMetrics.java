@@ -10,8 +10,8 @@ import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The metrics of the Java runtime and the process. These count anyway, so this class loads them with the first request, and
- * not while a member starts. Thread-safe.
+ * JVM and process metrics. The JVM tracks these values anyway, so the collectors are loaded on the first scrape instead
+ * of at startup. Thread-safe.
  */
 final class RuntimeMetrics {
     private @Nullable PrometheusRegistry registry;

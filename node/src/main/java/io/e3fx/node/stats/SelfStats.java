@@ -12,7 +12,6 @@ public final class SelfStats {
     private long sentAppends;
     private long receivedAppends;
 
-    /** All counters start at 0. */
     public SelfStats(InstantSource clock) {
         this.clock = clock;
     }
@@ -43,7 +42,7 @@ public final class SelfStats {
         }
     }
 
-    /** The present counts. */
+    /** Returns a snapshot of the counters. */
     public Reading read() {
         Instant now = clock.instant();
         synchronized (lock) {
@@ -52,12 +51,12 @@ public final class SelfStats {
     }
 
     /**
-     * One look at the counters.
+     * A snapshot of the counters.
      *
-     * @param receivedAppends append requests received since the start
-     * @param receiving how fast they come
-     * @param sentAppends append requests sent since the start
-     * @param sending how fast they go
+     * @param receivedAppends append requests received since startup
+     * @param receiving the recent receive rate
+     * @param sentAppends append requests sent since startup
+     * @param sending the recent send rate
      */
     public record Reading(long receivedAppends, Traffic receiving, long sentAppends, Traffic sending) {}
 }

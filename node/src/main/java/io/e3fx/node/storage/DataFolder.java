@@ -20,18 +20,17 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The data directory of one member, locked for this process while it is open.
- *
- * <pre>
- * DATA-DIR/member/lock         held by the running process
- * DATA-DIR/member/identity     whose data this is
- * DATA-DIR/member/peers        what is known of the other members
- * DATA-DIR/member/left         there when the member has left its cluster for good
- * DATA-DIR/member/wal          the log (elsewhere with --wal-dir); in it the file owner: whose log this is
- * DATA-DIR/member/snap         the snapshots
- * DATA-DIR/member/counters     how often clients have read through this member
- * DATA-DIR/member/admin-token  who can read it may administer the running member
- * </pre>
+ * A member's data directory, locked by this process while open. {@code DATA-DIR/member} contains:
+ * <ul>
+ * <li>{@code lock}: held by the running process
+ * <li>{@code identity}: the member that owns the data
+ * <li>{@code peers}: the last known membership
+ * <li>{@code left}: exists once the member has been removed
+ * <li>{@code wal}: the log, unless {@code --wal-dir} is set; its {@code owner} file identifies the data directory
+ * <li>{@code snap}: the snapshots
+ * <li>{@code counters}: this member's read counters
+ * <li>{@code admin-token}: grants admin access to the running member
+ * </ul>
  */
 public final class DataFolder implements AutoCloseable {
     private static final String PEERS = "peers";
@@ -52,13 +51,12 @@ public final class DataFolder implements AutoCloseable {
     }
 
     /**
-     * Opens a data directory, making it when it is missing.
+     * Opens a data directory, creating it if necessary.
      *
-     * @param dataDir the folder
-     * @param walDir where the log is, if not below it
-     * @param source who the starting member says it is
-     * @param now the time of the start
-     * @throws IOException with one line for the user: in use, another member's, damaged, not writable
+     * @param walDir the log directory, if not the default
+     * @param now the start time
+     * @throws IOException with a one-line message if the directory is in use, corrupt, not writable, or belongs to
+     *     another member
      */
     public static DataFolder open(Path dataDir, Optional<Path> walDir, IdentitySource source, Instant now)
             throws IOException {
@@ -74,8 +72,7 @@ public final class DataFolder implements AutoCloseable {
                     identity(dataDir, log, member.resolve("identity"), source).startedAt(now.toEpochMilli());
             LogOwner owner = new LogOwner(log);
             if (isFirstStart) {
-                // Comes before the identity: a directory with an identity has a log, too, however
-                // the member was stopped.
+                // Written first, so that even after a crash a directory with an identity also has a log.
                 owner.write(identity.data());
             } else {
                 owner.check(identity);
@@ -99,25 +96,24 @@ public final class DataFolder implements AutoCloseable {
         String name();
 
         /**
-         * How a member begins that has never started before.
+         * Bootstraps a new member. Called only if the directory has no identity.
          *
-         * @throws IOException when the flags do not make one; called only for a directory without an identity
+         * @throws IOException if the flags do not yield a valid identity
          */
         BootstrapResult identify() throws IOException;
 
-        /** The ID that the flags would give, if they give one. */
+        /** Returns the member ID derived from the flags, if any. */
         Optional<MemberId> memberId();
     }
 
     /**
-     * How a member begins.
+     * The result of bootstrapping a member.
      *
-     * @param identity its identity
-     * @param peers the knowledge about the others that it was sent, for {@link DataFolder#peers}; empty for a founder
+     * @param peers the cluster info to store in {@link DataFolder#peers}; empty for an initial member
      */
     public record BootstrapResult(Identity identity, Optional<byte[]> peers) {}
 
-    /** The owner of this data, in this life of the member. */
+    /** Returns the member's identity, with its current incarnation. */
     public Identity identity() {
         return identity;
     }
@@ -127,37 +123,36 @@ public final class DataFolder implements AutoCloseable {
         return isFirstStart;
     }
 
-    /** The folder of the log. */
+    /** Returns the log directory. */
     public Path log() {
         return log;
     }
 
-    /** The folder of the snapshots. */
+    /** Returns the snapshot directory. */
     public Path snapshots() {
         return member.resolve("snap");
     }
 
-    /** The file of this member's own counters, which are no part of the replicated state. */
+    /** Returns the file with this member's local, unreplicated counters. */
     public Path counters() {
         return member.resolve("counters");
     }
 
-    /** The file of the secret for the administration of the running member. */
     public Path adminToken() {
         return member.resolve("admin-token");
     }
 
-    /** The file with this member's knowledge about its peers. */
+    /** Returns the file with the last known membership. */
     public Path peers() {
         return member.resolve(PEERS);
     }
 
-    /** Whether the member has left its cluster for good. */
+    /** Whether the member has been permanently removed from its cluster. */
     public boolean hasLeft() {
         return Files.exists(member.resolve(LEFT));
     }
 
-    /** From now on the member has left its cluster for good. */
+    /** Records that the member has been permanently removed from its cluster. */
     public void leave() throws IOException {
         AtomicFile.write(member.resolve(LEFT), "This member was removed from its cluster.\n");
     }
@@ -210,12 +205,12 @@ public final class DataFolder implements AutoCloseable {
                         + " empty directory");
             }
             BootstrapResult result = source.identify();
-            // Before the identity: with that the entrance is over.
+            // Written before the identity, which marks the bootstrap as complete.
             writePeers(file.resolveSibling(PEERS), result.peers());
             return result.identity();
         }
         Identity identity = known.get();
-        // A member that joined later may have the name of a founder; that founder's ID is no claim.
+        // A member that joined later may reuse an initial member's name, so ignore the ID derived from its flags.
         boolean isSiblings = source.memberId()
                 .filter(_ -> identity.joined().isEmpty())
                 .filter(claimed -> !claimed.equals(identity.memberId()))
@@ -240,7 +235,7 @@ public final class DataFolder implements AutoCloseable {
         }
     }
 
-    /** The failure and its file, in words for the user. */
+    /** Describes the failure and the affected file for the user. */
     static String reason(FileSystemException e) {
         String type = switch (e) {
             case AccessDeniedException _ -> "permission denied";

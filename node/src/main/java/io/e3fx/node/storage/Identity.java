@@ -23,15 +23,13 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * The owner of a data directory. Written when the member starts for the first time; from then on the {@code --initial-*}
- * flags are ignored, as in etcd (etcd's manual, "Clustering Guide").
+ * The identity of the member that owns a data directory. It is created on the first start, after which the {@code
+ * --initial-*} flags are ignored, as in etcd (see its "Clustering Guide").
  *
- * @param name the member's name
- * @param founders who founded its cluster
- * @param joined the ID of a member that joined later; empty for a founder
- * @param data the number that tells this directory from another one of the same member
- * @param incarnation how often the member was started, or the time of its start in milliseconds if that is more; it never
- *     falls, and tells the batches of an earlier life from those of this one
+ * @param joined the ID of a member that joined later; empty for an initial member
+ * @param data distinguishes this directory from others of the same member
+ * @param incarnation the start time in milliseconds, or the previous value plus one if that is greater; distinguishes
+ *     this run's batches from earlier ones
  */
 public record Identity(String name, Founders founders, Optional<MemberId> joined, DataId data, long incarnation) {
     private static final String FOUNDER = "founder.";
@@ -43,12 +41,10 @@ public record Identity(String name, Founders founders, Optional<MemberId> joined
         }
     }
 
-    /** The membership that the cluster was founded with. */
     public Membership founding() {
         return founders.membership();
     }
 
-    /** This member's ID. */
     public MemberId memberId() {
         return joined.orElseGet(
                 () -> MemberId.founding(founders.peerUrlsByName().getOrDefault(name, List.of()), founders.token()));
@@ -59,10 +55,10 @@ public record Identity(String name, Founders founders, Optional<MemberId> joined
     }
 
     /**
-     * Reads an identity.
+     * Reads an identity file.
      *
-     * @return empty when there is no such file
-     * @throws IOException when it cannot be read, or is not one
+     * @return empty if the file does not exist
+     * @throws IOException if the file is unreadable or corrupt
      */
     static Optional<Identity> read(Path file) throws IOException {
         if (!Files.exists(file)) {
@@ -125,7 +121,7 @@ public record Identity(String name, Founders founders, Optional<MemberId> joined
         return Arrays.stream(text.split(",")).map(MemberUrl::new).toList();
     }
 
-    /** As {@link Properties#load} wants it: a name may hold any character. */
+    /** Escapes text for {@link Properties#load}, since a name may contain any character. */
     private static String escaped(String text, String special) {
         StringBuilder escaped = new StringBuilder();
         text.chars().forEach(c -> {

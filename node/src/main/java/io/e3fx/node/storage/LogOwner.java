@@ -10,24 +10,24 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The file in a log's folder that says to which data directory the log belongs. A log may be on a disk of its own; a member
- * whose log is gone has forgotten its votes.
+ * The file in a log directory that identifies the data directory to which the log belongs. The log may be on a separate
+ * disk, and a member that loses it has lost its votes.
  *
- * @param log the folder of the log
+ * @param log the log directory
  */
 record LogOwner(Path log) {
     private static final String OWNER = "owner";
 
-    /** Makes the folder, and writes down its data directory. */
+    /** Creates the log directory and records the data directory ID in it. */
     void write(DataId data) throws IOException {
         Folders.createPrivate(log);
         AtomicFile.write(log.resolve(OWNER), data.text() + "\n");
     }
 
     /**
-     * At a later start.
+     * Verifies the log directory on a restart.
      *
-     * @throws IOException with one line for the user: this is not the log that the member had
+     * @throws IOException with a one-line message if the log is missing or belongs to another data directory
      */
     void check(Identity identity) throws IOException {
         Path owner = log.resolve(OWNER);
@@ -38,7 +38,7 @@ record LogOwner(Path log) {
                         + identity.memberId() + "; give each member its own --wal-dir");
             }
         } else if (holdsData(log)) {
-            write(identity.data()); // From a time when nobody was noted.
+            write(identity.data()); // Earlier releases did not write the owner file.
         } else {
             throw new IOException(
                     "the log of member " + identity.memberId() + ", which records its votes, is missing from " + log
@@ -47,7 +47,7 @@ record LogOwner(Path log) {
         }
     }
 
-    /** An empty folder says nothing: it may be a new disk, or all that a start before left that failed. */
+    /** Whether a directory has any content other than what a new disk or a failed first start leaves behind. */
     static boolean holdsData(Path folder) throws IOException {
         if (!Files.exists(folder)) {
             return false;

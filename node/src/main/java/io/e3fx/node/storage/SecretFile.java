@@ -13,11 +13,11 @@ public final class SecretFile {
     private SecretFile() {}
 
     /**
-     * Makes a new secret in place of an older one. The file is there as a whole or not at all, and at no time may anybody but
-     * its owner read it, where the file system knows of that.
+     * Creates a new secret and replaces the file atomically. Where the file system supports permissions, only the owner
+     * can ever read the file.
      *
-     * @param file its place; its folder is there
-     * @return 256 random bits as 64 lower-case hex digits; the file has a newline behind them
+     * @param file its directory must exist
+     * @return 256 random bits as 64 lower-case hex digits; the file also has a trailing newline
      */
     public static String create(Path file) throws IOException {
         byte[] bits = new byte[BYTES];

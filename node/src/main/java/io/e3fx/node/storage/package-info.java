@@ -1,6 +1,6 @@
 /**
- * The data directory of a member: its lock, its identity and files that are on the disk when they are written. Uses only
- * the values of {@code cluster}.
+ * A member's data directory: its lock, its identity and other durably written files. Depends only on the value types in
+ * {@code cluster}.
  */
 @NullMarked
 package io.e3fx.node.storage;

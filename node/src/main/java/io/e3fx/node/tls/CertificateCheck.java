@@ -19,11 +19,11 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedTrustManager;
 
 /**
- * Accepts clients, and among members servers, too, with a certificate that an authority has signed, that is not revoked, and
- * that is made out to the right name.
+ * Verifies client certificates and, between peers, server certificates. A certificate must be signed by a trusted CA,
+ * not be revoked, and be issued for an allowed name.
  */
 final class CertificateCheck extends X509ExtendedTrustManager {
-    /** The longest list of revoked certificates: some hundred thousand. */
+    /** The maximum CRL size, enough for a few hundred thousand certificates. */
     private static final int MAX_BYTES = 16 * 1024 * 1024;
 
     private final X509ExtendedTrustManager signed;
@@ -41,17 +41,17 @@ final class CertificateCheck extends X509ExtendedTrustManager {
         this.refused = refused;
     }
 
-    /** The check of the signatures alone. */
+    /** The standard verification of the certificate chain. */
     @FunctionalInterface
     private interface Signatures {
         void check() throws CertificateException;
     }
 
     /**
-     * Adds the other rules to that about signatures.
+     * Adds revocation and name checks to a trust manager.
      *
-     * @param refused hears why a certificate is refused
-     * @throws IOException with one line for the user when the list of revoked certificates can't be read
+     * @param refused receives the reason when a certificate is rejected
+     * @throws IOException with a one-line message for the user if the CRL cannot be read
      */
     static CertificateCheck of(Clients clients, X509ExtendedTrustManager signed, Consumer<String> refused)
             throws IOException {
@@ -117,7 +117,7 @@ final class CertificateCheck extends X509ExtendedTrustManager {
     private void check(X509Certificate[] chain) throws CertificateException {
         if (revoked.isPresent()) {
             for (X509Certificate certificate : chain) {
-                // By the number alone, as etcd does: the list needn't be of the same authority.
+                // Match only the serial number, as etcd does: the CRL need not come from the same CA.
                 if (revoked.get().getRevokedCertificate(certificate.getSerialNumber()) != null) {
                     throw new CertificateException(
                             "certificate serial %x revoked".formatted(certificate.getSerialNumber()));

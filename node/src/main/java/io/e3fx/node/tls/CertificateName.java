@@ -7,7 +7,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 
-/** The names in a certificate, as etcd reads them. */
+/** Matches host names against a certificate as etcd does. */
 final class CertificateName {
     private static final int DNS_NAME = 2;
     private static final int IP_ADDRESS = 7;
@@ -15,8 +15,8 @@ final class CertificateName {
     private CertificateName() {}
 
     /**
-     * Whether a name or IP address is among the alternative names in a certificate; {@code *.} in front stands for one label.
-     * The common name doesn't count.
+     * Returns whether the host name or IP address matches a subject alternative name. A leading {@code *.} matches one
+     * label. The common name is ignored.
      */
     static boolean isMadeOutTo(X509Certificate certificate, String host) throws CertificateParsingException {
         Collection<List<?>> names = certificate.getSubjectAlternativeNames();

@@ -12,10 +12,10 @@ final class CipherSuites {
     private CipherSuites() {}
 
     /**
-     * The named suites and, as in etcd, all of TLS 1.3. Without a name, Java's suites with forward secrecy and authenticated
-     * encryption.
+     * Returns the configured suites plus, as in etcd, all TLS 1.3 suites. Defaults to the JDK's suites with forward
+     * secrecy and authenticated encryption.
      *
-     * @throws IOException with one line for the user when Java doesn't know one
+     * @throws IOException with a one-line message for the user if a suite is not supported
      */
     static List<String> of(TlsSettings files) throws IOException {
         SSLContext java = java();
@@ -26,7 +26,7 @@ final class CipherSuites {
         Set<String> supported = Set.of(java.getSupportedSSLParameters().getCipherSuites());
         var suites = new LinkedHashSet<String>();
         for (String name : files.cipherSuites()) {
-            // Some go by a shorter name in etcd.
+            // etcd omits the _SHA256 suffix of the ChaCha20 suites.
             String known = name.endsWith("_CHACHA20_POLY1305") ? name + "_SHA256" : name;
             if (!supported.contains(known)) {
                 throw new IOException("unexpected TLS cipher suite \"" + name + "\"");

@@ -11,7 +11,7 @@ import javax.security.auth.x500.X500Principal;
 public final class CommonName {
     private CommonName() {}
 
-    /** {@return the common name, of several the last; empty when there is none} */
+    /** {@return the subject's last common name, or empty if it has none} */
     public static Optional<String> of(X509Certificate certificate) {
         String subject = certificate.getSubjectX500Principal().getName(X500Principal.RFC2253);
         try {

@@ -8,8 +8,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Both sides of TLS between members. The log names a refused certificate, once
- * until another reason comes. Thread-safe.
+ * Client and server TLS for peer connections. Logs why a certificate was rejected, unless the reason is the same as the
+ * previous one. Thread-safe.
  */
 public final class PeerTls {
     private static final Logger LOG = LoggerFactory.getLogger(PeerTls.class);
@@ -26,11 +26,10 @@ public final class PeerTls {
     }
 
     /**
-     * Reads the files.
+     * Loads the certificates and keys.
      *
-     * @param files what the flags name
-     * @return both sides
-     * @throws IOException with one line for the user when one can't be read or they don't fit together
+     * @throws IOException with a one-line message for the user if a file is unreadable or a key does not match its
+     *     certificate
      */
     public static PeerTls open(TlsSettings files) throws IOException {
         try {
@@ -47,23 +46,22 @@ public final class PeerTls {
         }
     }
 
-    /** {@return whether a caller must show a certificate} */
+    /** {@return whether connecting peers must present a certificate} */
     public boolean requiresCertificates() {
         return files.clients().certificates() == Certificates.REQUIRED
                 || files.clients().certificates() == Certificates.NAMES_USER;
     }
 
-    /** {@return the versions of TLS, the best first} */
+    /** {@return the enabled TLS versions, newest first} */
     public List<String> protocols() {
         return files.versions().protocols();
     }
 
-    /** {@return the cipher suites that are offered} */
     public List<String> cipherSuites() {
         return cipherSuites;
     }
 
-    /** {@return what the files hold now: the same object until one of them has changed} */
+    /** {@return the current credentials; the same instance until a file changes} */
     public TlsCredentials credentials() {
         return credentials.value();
     }

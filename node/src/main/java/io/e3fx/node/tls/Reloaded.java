@@ -10,15 +10,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A value from files, made again when one of them has changed, so that certificates can be renewed without a restart. While
- * the files can't be read or don't fit together, the value from before counts, and the log says so once. Thread-safe.
+ * A value that is reloaded when one of its files changes, so that certificates can be renewed without a restart. If the
+ * files are unreadable or inconsistent, the previous value stays in use and a warning is logged once. Thread-safe.
  *
- * @param <T> the value; immutable
+ * @param <T> the value type; must be immutable
  */
 final class Reloaded<T> {
     private static final Logger LOG = LoggerFactory.getLogger(Reloaded.class);
 
-    /** Makes the value. */
+    /** Loads the value. */
     @FunctionalInterface
     interface Source<T> {
         T read() throws IOException;
@@ -28,7 +28,7 @@ final class Reloaded<T> {
     private final Source<T> source;
     private volatile Version<T> current;
 
-    /** Reads the files for the first time. */
+    /** Performs the initial load. */
     Reloaded(List<Path> files, Source<T> source) throws IOException {
         this.files = List.copyOf(files);
         this.source = source;
@@ -36,7 +36,7 @@ final class Reloaded<T> {
         current = new Version<>(stamps, source.read());
     }
 
-    /** The value; looks at the files each time. */
+    /** Returns the value, checking the files for changes on every call. */
     T value() {
         List<Stamp> stamps = stamps();
         return stamps.equals(current.stamps()) ? current.value() : reloaded(stamps);

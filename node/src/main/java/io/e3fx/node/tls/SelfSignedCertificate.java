@@ -51,25 +51,22 @@ public record SelfSignedCertificate(Path folder, List<String> hosts, int years) 
     private static final String ECDSA_WITH_SHA_256 = "300a06082a8648ce3d040302";
     private static final String SUBJECT_ALT_NAME = "0603551d11";
 
-    /** Keeps a copy of the list. */
     public SelfSignedCertificate {
         hosts = List.copyOf(hosts);
     }
 
-    /** {@return the certificate's file} */
     public Path certificate() {
         return folder.resolve("cert.pem");
     }
 
-    /** {@return the private key's file} */
     public Path key() {
         return folder.resolve("key.pem");
     }
 
     /**
-     * Creates the files unless they are readable and the certificate has not expired.
+     * Creates the files unless they are readable and the certificate is unexpired.
      *
-     * @throws IOException with one line for the user
+     * @throws IOException with a one-line message for the user
      */
     public void createIfNeeded(Instant now) throws IOException {
         if (isUsable(now)) {
@@ -80,7 +77,7 @@ public record SelfSignedCertificate(Path folder, List<String> hosts, int years) 
             generator.initialize(new ECGenParameterSpec("secp256r1"));
             KeyPair keys = generator.generateKeyPair();
             Folders.createPrivate(folder);
-            // The certificate goes first and comes last, so that a crash never leaves it beside another key.
+            // Delete the certificate first and write it last, so that a crash never leaves it with the wrong key.
             Files.deleteIfExists(certificate());
             write(key(), "PRIVATE KEY", keys.getPrivate().getEncoded());
             write(certificate(), "CERTIFICATE", issue(keys, now.atOffset(ZoneOffset.UTC)));

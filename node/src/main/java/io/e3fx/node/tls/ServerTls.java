@@ -9,7 +9,7 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.TrustManager;
 
-/** The server's side of TLS for clients. Changed files count for new connections. Thread-safe. */
+/** Server-side TLS for client connections. Changes to the files apply to new connections. Thread-safe. */
 public final class ServerTls {
     private final TlsSettings files;
     private final Reloaded<SSLContext> context;
@@ -22,17 +22,16 @@ public final class ServerTls {
     }
 
     /**
-     * Reads the files.
+     * Loads the certificates and the key.
      *
-     * @param files what the flags name
-     * @return the server's side
-     * @throws IOException with one line for the user when one can't be read or they don't fit together
+     * @throws IOException with a one-line message for the user if a file is unreadable or the key does not match the
+     *     certificate
      */
     public static ServerTls open(TlsSettings files) throws IOException {
         return new ServerTls(files);
     }
 
-    /** {@return the server's side of one new connection} */
+    /** {@return a server-mode engine for a new connection} */
     public SSLEngine newEngine() {
         SSLEngine engine = context.value().createSSLEngine();
         engine.setUseClientMode(false);
@@ -42,7 +41,7 @@ public final class ServerTls {
         return engine;
     }
 
-    /** {@return whether the common name in a client's certificate is that of a user} */
+    /** {@return whether the common name of a client certificate identifies a user} */
     public boolean namesUsers() {
         return files.clients().certificates() == Certificates.NAMES_USER;
     }

@@ -20,14 +20,14 @@ import javax.net.ssl.X509ExtendedKeyManager;
 import javax.net.ssl.X509ExtendedTrustManager;
 
 /**
- * The content of the files of one port.
+ * The key and trust material of one port.
  *
  * @param keys this member's certificate and key
- * @param trust checks the certificates of others
+ * @param trust verifies remote certificates
  */
 public record TlsCredentials(X509ExtendedKeyManager keys, X509ExtendedTrustManager trust) {
 
-    /** The files, all of them. */
+    /** Returns all files that the settings refer to. */
     static List<Path> paths(TlsSettings files) {
         Clients clients = files.clients();
         return Stream.of(
@@ -40,10 +40,11 @@ public record TlsCredentials(X509ExtendedKeyManager keys, X509ExtendedTrustManag
     }
 
     /**
-     * Reads the files.
+     * Loads the files.
      *
-     * @param refused hears why a certificate is refused
-     * @throws IOException with one line for the user when one can't be read or they don't fit together
+     * @param refused receives the reason when a certificate is rejected
+     * @throws IOException with a one-line message for the user if a file is unreadable or a key does not match its
+     *     certificate
      */
     static TlsCredentials read(TlsSettings files, Consumer<String> refused) throws IOException {
         try {

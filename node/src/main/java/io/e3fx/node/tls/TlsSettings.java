@@ -5,14 +5,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The files and rules of one TLS port. Immutable.
+ * The TLS configuration of one port. Immutable.
  *
- * @param certificate the member's certificate, and those between it and its authority, in PEM
- * @param key its private key in PEM: PKCS #8, PKCS #1 (RSA) or SEC 1 (EC), not encrypted
- * @param clients which clients are taken
- * @param cipherSuites names of the suites of TLS 1.2 that are offered; empty for a safe choice
- * @param versions the TLS versions that are offered
- * @param outgoing what a member presents when it connects to another one; empty for {@code certificate} and {@code key}
+ * @param certificate the member's certificate and any intermediates, in PEM
+ * @param key the unencrypted private key in PEM: PKCS #8, PKCS #1 (RSA) or SEC 1 (EC)
+ * @param clients which clients are accepted
+ * @param cipherSuites the enabled TLS 1.2 suites; empty for secure defaults
+ * @param outgoing the key pair for outgoing peer connections; if empty, {@code certificate} and {@code key} are used
  */
 public record TlsSettings(
         Path certificate,
@@ -22,12 +21,11 @@ public record TlsSettings(
         Versions versions,
         Optional<KeyPair> outgoing) {
 
-    /** Keeps a copy of the list. */
     public TlsSettings {
         cipherSuites = List.copyOf(cipherSuites);
     }
 
-    /** Settings with one certificate. */
+    /** Creates settings without a separate certificate for outgoing connections. */
     public TlsSettings(Path certificate, Path key, Clients clients, List<String> cipherSuites, Versions versions) {
         this(certificate, key, clients, cipherSuites, versions, Optional.empty());
     }
@@ -41,12 +39,12 @@ public record TlsSettings(
     public record KeyPair(Path certificate, Path key) {}
 
     /**
-     * The clients that are accepted.
+     * Client verification settings.
      *
-     * @param certificates whether they have to show a certificate; the rest counts only then
-     * @param trustedAuthorities certificates of the authorities, in PEM; those of the system when there is none
-     * @param revoked a list of revoked certificates, in PEM or DER
-     * @param allowed the name in their certificate
+     * @param certificates whether clients must present a certificate; the other components apply only if they must
+     * @param trustedAuthorities the CA certificates in PEM; empty to use the system CAs
+     * @param revoked a CRL in PEM or DER
+     * @param allowed the name that a client certificate must have
      */
     public record Clients(
             Certificates certificates,
@@ -54,23 +52,15 @@ public record TlsSettings(
             Optional<Path> revoked,
             AllowedName allowed) {}
 
-    /** The name that a certificate must be made out to. */
+    /** The name that a certificate must be issued for. */
     public sealed interface AllowedName {
-        /** Anybody that the authorities trust. */
+        /** Any certificate signed by a trusted CA. */
         record Any() implements AllowedName {}
 
-        /**
-         * A name or IP address, among the alternative names.
-         *
-         * @param names any of these matches
-         */
+        /** One of these host names or IP addresses must be a subject alternative name. */
         record Hostname(List<String> names) implements AllowedName {}
 
-        /**
-         * The common name of the subject.
-         *
-         * @param names any of these matches, and so does a name that is all of them joined by commas
-         */
+        /** The subject's common name must equal one of these names, or all of them joined by commas. */
         record CommonName(List<String> names) implements AllowedName {}
     }
 
@@ -78,12 +68,10 @@ public record TlsSettings(
     public enum Versions {
         /** TLS 1.2 and 1.3. */
         BOTH,
-        /** TLS 1.2. */
         ONLY_1_2,
-        /** TLS 1.3. */
         ONLY_1_3;
 
-        /** Java's names, the newest first. */
+        /** Returns the JSSE protocol names, newest first. */
         List<String> protocols() {
             return switch (this) {
                 case BOTH -> List.of("TLSv1.3", "TLSv1.2");
@@ -93,15 +81,20 @@ public record TlsSettings(
         }
     }
 
-    /** Whether clients have to show a certificate. */
+    /** Whether clients must present a certificate. */
     public enum Certificates {
-        /** They are not asked for one. */
+        /** No client certificate is requested. */
         NOT_ASKED,
-        /** They are not asked for one, and a connecting member accepts any certificate ({@code --peer-auto-tls}). */
+        /**
+         * No client certificate is requested, and a connecting member accepts any server certificate ({@code
+         * --peer-auto-tls}).
+         */
         UNVERIFIED,
-        /** Without a good one the handshake fails. */
+        /** The handshake fails without a valid client certificate. */
         REQUIRED,
-        /** The same, and its common name is that of a user ({@code --client-cert-auth}). */
+        /**
+         * A valid client certificate is required, and its common name identifies the user ({@code --client-cert-auth}).
+         */
         NAMES_USER
     }
 }

@@ -23,16 +23,16 @@ public sealed interface TokenSigner {
     /** The signature; empty if there is no private key. */
     Optional<byte[]> sign(byte[] content) throws GeneralSecurityException;
 
-    /** Whether the signature is that of the content; a malformed one may throw instead. */
+    /** Returns whether the signature is valid for the content. May throw instead if the signature is malformed. */
     boolean verifies(byte[] content, byte[] signature) throws GeneralSecurityException;
 
     /**
-     * Reads the keys, and checks that they fit the method and each other.
+     * Reads the keys and checks that they match the method and each other.
      *
      * @param method such as RS256
-     * @param publicKey in PEM; optional with an RSA private key, and unused by an HMAC
-     * @param privateKey in PEM, or the bytes of an HMAC's secret
-     * @throws IOException with one line for the user
+     * @param publicKey in PEM; optional with an RSA private key, and unused for HMAC
+     * @param privateKey in PEM, or the raw HMAC secret
+     * @throws IOException with a one-line message for the user
      */
     static TokenSigner read(String method, Optional<Path> publicKey, Optional<Path> privateKey) throws IOException {
         try {
@@ -62,11 +62,7 @@ public sealed interface TokenSigner {
         throw new IOException("pub-key is missing");
     }
 
-    /**
-     * A shared secret.
-     *
-     * @param secret names the algorithm, too
-     */
+    /** Signs with a shared secret, whose key spec also names the algorithm. */
     record Hmac(SecretKeySpec secret) implements TokenSigner {
         @Override
         public Optional<byte[]> sign(byte[] content) throws GeneralSecurityException {

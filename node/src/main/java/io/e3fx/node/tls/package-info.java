@@ -1,5 +1,6 @@
 /**
- * TLS from PEM files, as etcd's flags name them: who this member is, and which clients it takes. Knows neither Jetty nor Ratis.
+ * Loads the member's TLS identity and client verification rules from the PEM files named by etcd's flags. Independent
+ * of Jetty and Ratis.
  */
 @NullMarked
 package io.e3fx.node.tls;

@@ -1,21 +1,20 @@
 package io.e3fx.node.v2;
 
 /**
- * An access to a key.
+ * A key access to authorize.
  *
- * @param path as it was sent, behind {@code /v2/keys}: a final slash counts, the root may be empty; each character is one
- *     byte of it
- * @param kind reading or writing
- * @param depth the key alone, or all below it too
+ * @param path the path after {@code /v2/keys} as sent, one character per byte; a trailing slash is significant, and the
+ *     root may be empty
+ * @param depth whether the key's descendants are included
  */
 public record AccessRequest(String path, Kind kind, Depth depth) {
-    /** GET and HEAD read, all else writes. */
+    /** GET and HEAD are reads; all other methods are writes. */
     public enum Kind {
         READ,
         WRITE
     }
 
-    /** The depth of a request, by {@code recursive=true}. */
+    /** Whether the request has {@code recursive=true}. */
     public enum Depth {
         NODE,
         RECURSIVE

@@ -3,21 +3,21 @@ package io.e3fx.node.v2;
 import java.util.List;
 
 /**
- * What users and roles take in memory: their texts and a constant for the objects around them. Counted, not looked up, so
- * that all members come to the same number; the constants were measured on a 64-bit Java with compressed references and are
- * rounded up. They are part of what members agree on (docs/decisions.md): changing one changes the state.
+ * Estimates the memory used by users and roles, as their text plus a fixed object overhead, so that all members get the
+ * same result. The constants were measured on a 64-bit JVM with compressed references and rounded up. Changing them
+ * changes the replicated state (docs/decisions.md).
  */
 final class AuthFootprint {
-    /** A user in the map with its hash, beside its name and roles. */
+    /** Bytes per user, including the map entry and hash but not the name and roles. */
     private static final long USER = 224;
 
-    /** A role in the map, beside its name and patterns. */
+    /** Bytes per role, including the map entry but not the name and patterns. */
     private static final long ROLE = 144;
 
-    /** A text, beside its letters. */
+    /** Bytes per string, excluding its characters. */
     private static final long TEXT = 48;
 
-    /** A letter; those of many languages take two bytes, so all are counted so. */
+    /** Bytes per character; non-Latin text needs two. */
     private static final long LETTER = 2;
 
     private AuthFootprint() {}

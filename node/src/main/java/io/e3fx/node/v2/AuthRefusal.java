@@ -1,25 +1,24 @@
 package io.e3fx.node.v2;
 
 /**
- * A refusal by the rules of v2 auth, in etcd's words (cases auth-roles, auth-users). Expected, replicated, rendered; never
- * thrown.
+ * A v2 auth error with etcd's message (cases auth-roles, auth-users). It is a normal, replicated result that is sent to
+ * the client, never thrown.
  */
 public sealed interface AuthRefusal {
-    /** For the client. */
     String message();
 
-    /** Against what is there already, or the state that auth is in. */
+    /** The change conflicts with existing users or roles, or with the auth status. */
     record Conflict(String message) implements AuthRefusal {}
 
     /** There is no such user or role. */
     record Missing(String message) implements AuthRefusal {}
 
-    /** Root's role never changes, and its user stays while auth is on. */
+    /** The root role cannot be modified, and the root user cannot be deleted while auth is enabled. */
     record Forbidden(String message) implements AuthRefusal {}
 
-    /** The members have no room for it. */
+    /** The change would exceed the members' capacity. */
     record NoRoom(String message) implements AuthRefusal {}
 
-    /** Nothing that could be done. */
+    /** The request is invalid or would change nothing. */
     record Invalid(String message) implements AuthRefusal {}
 }

@@ -6,9 +6,9 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * A string of bytes, as etcd keeps keys and values: usually UTF-8, but any bytes are kept as they came.
+ * An immutable byte string for keys and values. It is usually UTF-8, but arbitrary bytes are preserved, as in etcd.
  *
- * <p>Ordered as unsigned bytes, which is the order of {@code sorted=true}. Immutable.
+ * <p>Compares as unsigned bytes, which is the order of {@code sorted=true}.
  */
 public final class Bytes implements Comparable<Bytes> {
     public static final Bytes EMPTY = new Bytes(new byte[0]);
@@ -29,12 +29,11 @@ public final class Bytes implements Comparable<Bytes> {
         return from == to ? EMPTY : new Bytes(Arrays.copyOfRange(source, from, to));
     }
 
-    /** These bytes themselves, without a copy: the caller hands them over and never changes them again. */
+    /** Wraps an array without copying it. The caller must not modify the array afterwards. */
     public static Bytes owning(byte[] bytes) {
         return bytes.length == 0 ? EMPTY : new Bytes(bytes);
     }
 
-    /** All {@code parts} in their order, with {@code separator} between them. */
     static Bytes join(String separator, List<Bytes> parts) {
         Bytes between = of(separator);
         ByteArrayOutputStream joined = new ByteArrayOutputStream();
@@ -70,12 +69,12 @@ public final class Bytes implements Comparable<Bytes> {
         return false;
     }
 
-    /** Copies all bytes to {@code target} from {@code offset} on. */
+    /** Copies all bytes to {@code target}, starting at {@code offset}. */
     public void copyTo(byte[] target, int offset) {
         copyTo(0, target, offset, bytes.length);
     }
 
-    /** Copies {@code length} bytes from {@code from} on to {@code target} from {@code offset} on. */
+    /** Copies {@code length} bytes starting at {@code from} into {@code target} at {@code offset}. */
     public void copyTo(int from, byte[] target, int offset, int length) {
         System.arraycopy(bytes, from, target, offset, length);
     }
@@ -95,7 +94,7 @@ public final class Bytes implements Comparable<Bytes> {
         return Arrays.hashCode(bytes);
     }
 
-    /** The text, with U+FFFD where the bytes are no UTF-8. */
+    /** Decodes the bytes as UTF-8, replacing invalid sequences with U+FFFD. */
     @Override
     public String toString() {
         return new String(bytes, StandardCharsets.UTF_8);

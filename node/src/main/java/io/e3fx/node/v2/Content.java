@@ -2,7 +2,6 @@ package io.e3fx.node.v2;
 
 /** The content that a write puts into its node. */
 public sealed interface Content {
-    /** How many bytes its value has. */
     default int valueBytes() {
         return this instanceof Value(Bytes bytes) ? bytes.length() : 0;
     }
@@ -11,17 +10,17 @@ public sealed interface Content {
     record Folder() implements Content {}
 
     /**
-     * A directory that replaces the existing file, without an event for watchers: etcd makes that of a set with {@code
+     * A directory that replaces an existing file without notifying watchers. This is how etcd treats a set with {@code
      * dir=true} and {@code refresh=true}.
      */
     record FolderInPlace() implements Content {}
 
-    /** A file: all that an update or a swap can make. */
+    /** File content, the only kind that an update or compare-and-swap can write. */
     sealed interface OfFile extends Content {}
 
     /** A file with this value. */
     record Value(Bytes bytes) implements OfFile {}
 
-    /** The present content ({@code refresh=true}): only the expiry changes, and watchers hear nothing. */
+    /** Keeps the current content ({@code refresh=true}): only the expiry changes, and watchers are not notified. */
     record Same() implements OfFile {}
 }

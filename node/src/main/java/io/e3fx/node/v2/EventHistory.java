@@ -6,25 +6,25 @@ import java.util.TreeMap;
 import org.pcollections.TreePMap;
 
 /**
- * The newest events, so that a watcher can begin in the past: those of the last {@value #CAPACITY} indexes, or fewer when
- * they are large.
+ * The recent events, which let a watch start at a past index. Covers the last {@value #CAPACITY} indexes, or fewer if
+ * the events are large.
  *
- * <p>Changes of the membership take an index too, without an event here. Immutable.
+ * <p>Membership changes consume an index but have no event. Immutable.
  *
- * @param events by their etcdIndex
- * @param oldestIndex the lowest index that can still be asked for; nothing before it is known
+ * @param events by etcd index
+ * @param oldestIndex the oldest index still available
  * @param etcdIndex the newest index
- * @param bytes what the events take in memory
+ * @param bytes the memory used by the events
  */
 public record EventHistory(TreePMap<Long, V2Event> events, long oldestIndex, long etcdIndex, long bytes) {
     /**
-     * As etcd's: every write, expiry and refresh of the whole keyspace counts (cases watch-cleared, watch-history-refresh).
+     * As in etcd; counts every write, expiry and refresh in the keyspace (cases watch-cleared, watch-history-refresh).
      */
     public static final int CAPACITY = 1000;
 
     static final EventHistory EMPTY = new EventHistory(TreePMap.empty(), 1, 0, 0);
 
-    /** A history as a snapshot holds it; its bytes are counted anew. */
+    /** Restores a history from a snapshot and recomputes its size. */
     public static EventHistory restored(Collection<V2Event> events, long oldestIndex, long etcdIndex) {
         TreeMap<Long, V2Event> byIndex = new TreeMap<>();
         long bytes = 0;
@@ -41,12 +41,12 @@ public record EventHistory(TreePMap<Long, V2Event> events, long oldestIndex, lon
                 .from(index - CAPACITY + 1);
     }
 
-    /** An index that no key has. */
+    /** Advances the index without recording an event. */
     EventHistory withoutEventAt(long newIndex) {
         return new EventHistory(events, oldestIndex, newIndex, bytes).from(newIndex - CAPACITY + 1);
     }
 
-    /** Lets go of the oldest events until the rest takes at most {@code mostBytes}; the newest one stays in any case. */
+    /** Drops the oldest events until the rest fit in the given size. The newest event is always retained. */
     EventHistory within(long mostBytes) {
         EventHistory kept = this;
         while (kept.bytes > mostBytes && kept.events.size() > 1) {
@@ -70,9 +70,9 @@ public record EventHistory(TreePMap<Long, V2Event> events, long oldestIndex, lon
     }
 
     /**
-     * The first event from {@code fromIndex} on that {@code scope} finds in the past.
+     * Returns the first event at or after {@code fromIndex} that matches {@code scope}.
      *
-     * @param fromIndex an unsigned number, as the {@code waitIndex} of a request is
+     * @param fromIndex unsigned, like a request's {@code waitIndex}
      */
     public Optional<V2Event> firstFor(WatchScope scope, long fromIndex) {
         if (Long.compareUnsigned(fromIndex, etcdIndex) > 0) {

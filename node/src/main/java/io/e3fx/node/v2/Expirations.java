@@ -5,10 +5,10 @@ import java.util.List;
 import org.pcollections.TreePSet;
 
 /**
- * The nodes that go by themselves. Immutable.
+ * An index of the nodes that have a TTL. Immutable.
  *
- * @param due soonest first
- * @param bytes what these entries take in memory
+ * @param due earliest expiration first
+ * @param bytes the memory used by these entries
  */
 public record Expirations(TreePSet<ExpiringKey> due, long bytes) {
     static final Expirations NONE = new Expirations(TreePSet.empty(), 0);
@@ -39,7 +39,7 @@ public record Expirations(TreePSet<ExpiringKey> due, long bytes) {
         return new Expirations(next, bytes - bytesOf(gone));
     }
 
-    /** Checks that each node has one expiration at most, and that it is here. */
+    /** Checks that no added entry was a duplicate and no removed entry was missing. */
     private static void check(int changed, Collection<ExpiringKey> expected) {
         if (changed != expected.size()) {
             throw new IllegalStateException("the expirations do not match the tree: keys="

@@ -4,12 +4,7 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.Iterator;
 
-/**
- * A node that goes by itself, and when. Ordered by time; a tie is broken by the key, so that all members agree.
- *
- * @param at its expiration
- * @param key where it is
- */
+/** A key and its expiration time. Ordered by time and then by key, so that all members use the same order. */
 public record ExpiringKey(Instant at, KeyPath key) implements Comparable<ExpiringKey> {
     private static final Comparator<ExpiringKey> ORDER =
             Comparator.comparing(ExpiringKey::at).thenComparing(ExpiringKey::key, ExpiringKey::compareKeys);

@@ -4,19 +4,19 @@ import java.time.Duration;
 import java.time.Instant;
 
 /**
- * When a node of the key tree goes by itself.
+ * The expiration time of a node.
  *
- * @param at the moment from which the leader's next tick removes it; {@link Instant#MAX} for never
+ * @param at the time from which the leader's next tick deletes the node; {@link Instant#MAX} for no expiry
  */
 public record Expiry(Instant at) {
     public static final Expiry NEVER = new Expiry(Instant.MAX);
 
-    /** The last moment that etcd's clock can name: it counts nanoseconds since 1970 in 64 bits. */
+    /** The latest time that etcd can represent, as 64-bit nanoseconds since 1970. */
     private static final Instant LATEST = Instant.ofEpochSecond(0, Long.MAX_VALUE);
 
     /**
-     * {@code ttlSeconds}, an unsigned number, from {@code now} on; later than etcd's clock can count (the year 2262) is never
-     * (case ttl-huge).
+     * Returns the expiry {@code ttlSeconds} (unsigned) after {@code now}. A time beyond etcd's range (the year 2262)
+     * means no expiry (case ttl-huge).
      */
     public static Expiry after(long ttlSeconds, Instant now) {
         if (ttlSeconds < 0 || ttlSeconds > LATEST.getEpochSecond()) {
@@ -34,9 +34,7 @@ public record Expiry(Instant at) {
         return !at.isAfter(now);
     }
 
-    /**
-     * The seconds that are left at {@code now}, rounded up; 0 when the time is over, and also for a node that never expires.
-     */
+    /** Returns the remaining TTL in seconds, rounded up; 0 if the node has expired or has no TTL. */
     public long ttlSecondsAt(Instant now) {
         if (isNever() || isDueAt(now)) {
             return 0;

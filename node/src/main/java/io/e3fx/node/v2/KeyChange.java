@@ -3,22 +3,20 @@ package io.e3fx.node.v2;
 /** The result of a write. */
 public sealed interface KeyChange {
     /**
-     * The write was carried out.
+     * A successful write.
      *
-     * @param next the keyspace from now on
-     * @param applied the event for watchers and the writer
+     * @param applied the event for watchers and the response
      */
     record Done(V2Store next, Applied applied) implements KeyChange {}
 
-    /** The write was refused; the keyspace and its index are the same. */
+    /** A rejected write, which leaves the keyspace and its index unchanged. */
     record Refused(StoreError error) implements KeyChange {}
 
     /**
-     * An event and, for removals, the removed nodes: a watcher of a key below a removed directory hears of it only when that
-     * key was there (case watch-delete-parent).
+     * An event and the subtree that it removed. When a directory is deleted, a watcher of a key inside it is notified
+     * only if that key existed (case watch-delete-parent).
      *
-     * @param event the event
-     * @param removed the node that is gone, or an empty directory where nothing went
+     * @param removed the removed node, or an empty directory if nothing was removed
      */
     record Applied(V2Event event, TreeNode removed) {
         /** True when {@code key} was below the removed directory. */

@@ -4,29 +4,28 @@ import io.e3fx.node.v2.V2Event.Action;
 
 /** One write to a key by the v2 API. */
 public sealed interface KeyCommand {
-    /** Creates or replaces. */
+    /** Creates or replaces a node. */
     record Set(KeyPath key, Content content, Expiry expiry) implements KeyCommand {}
 
-    /** Creates what must not be there ({@code prevExist=false}). */
+    /** Creates a node that must not exist yet ({@code prevExist=false}). */
     record Create(KeyPath key, Content content, Expiry expiry) implements KeyCommand {}
 
     /** Creates a child of {@code directory} that is named by its index (POST). */
     record CreateInOrder(KeyPath directory, Content content, Expiry expiry) implements KeyCommand {}
 
-    /** Changes what must be there ({@code prevExist=true}). */
+    /** Updates an existing node ({@code prevExist=true}). */
     record Update(KeyPath key, Content.OfFile content, Expiry expiry) implements KeyCommand {}
 
     /** Changes a file if the condition holds. */
     record CompareAndSwap(KeyPath key, V2Condition condition, Content.OfFile content, Expiry expiry)
             implements KeyCommand {}
 
-    /** Removes. */
     record Delete(KeyPath key, Deletion deletion) implements KeyCommand {}
 
     /** Removes a file if the condition holds. */
     record CompareAndDelete(KeyPath key, V2Condition condition) implements KeyCommand {}
 
-    /** The action as which it counts. */
+    /** Returns the action under which this write is counted in the statistics. */
     default Action action() {
         return switch (this) {
             case Set _ -> Action.SET;
@@ -38,7 +37,7 @@ public sealed interface KeyCommand {
         };
     }
 
-    /** About how many bytes it takes. */
+    /** Returns the approximate payload size. */
     default int bytes() {
         return switch (this) {
             case Set(var key, var content, var _) -> key.textLength() + content.valueBytes();

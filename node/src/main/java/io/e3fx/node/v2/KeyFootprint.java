@@ -1,29 +1,29 @@
 package io.e3fx.node.v2;
 
 /**
- * What the things of the keyspace take in memory: their content and a constant for the objects around it. Counted, not looked
- * up, so that all members come to the same number; the constants were measured on a 64-bit Java with compressed references
- * and are rounded up. They are part of what members agree on (docs/decisions.md): changing one changes the state.
+ * Estimates the memory used by the keyspace, as content plus a fixed object overhead, so that all members get the same
+ * result. The constants were measured on a 64-bit JVM with compressed references and rounded up. Changing them changes
+ * the replicated state (docs/decisions.md).
  */
 final class KeyFootprint {
-    /** A file or a directory in its parent's map, beside its name and value. */
+    /** Bytes per node, including its map entry but not its name and value. */
     static final long NODE = 168;
 
-    /** A node's expiration: the time and its place among what is due. */
+    /** Bytes per expiration: the timestamp and its index entry. */
     static final long DUE = 168;
 
-    /** Each name in the key of a {@link ExpiringKey} or {@link NodeImage}, beside its bytes. */
+    /** The overhead per key segment of an {@link ExpiringKey} or {@link NodeImage}. */
     static final long NAME = 40;
 
-    /** A {@link NodeImage}, beside its key and value. */
+    /** Bytes per {@link NodeImage}, excluding its key and value. */
     static final long IMAGE = 184;
 
-    /** An event in the history, beside its images. */
+    /** Bytes per history event, excluding its images. */
     static final long EVENT = 96;
 
     private KeyFootprint() {}
 
-    /** A node and all below it, under this name in its parent. */
+    /** Returns the size of a subtree, including its name. */
     static long of(Bytes name, TreeNode node) {
         return name.length() + node.bytes();
     }

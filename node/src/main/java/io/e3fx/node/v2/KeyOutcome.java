@@ -5,6 +5,6 @@ public sealed interface KeyOutcome {
     /** The key was changed. */
     record Done(V2Event event) implements KeyOutcome {}
 
-    /** Refused by the rules of v2: expected, rendered, never thrown. */
+    /** A v2 error: a normal result that is sent to the client, never thrown. */
     record Refused(StoreError error) implements KeyOutcome {}
 }

@@ -4,9 +4,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The place of a node in the key tree: the names from the root down. Immutable.
+ * The path of a node in the key tree. Immutable.
  *
- * @param names none for the root; a name is never empty and holds no {@code /}
+ * @param names the path segments, which are non-empty and contain no {@code /}; none for the root
  */
 public record KeyPath(List<Bytes> names) {
     public static final KeyPath ROOT = new KeyPath(List.of());
@@ -20,7 +20,7 @@ public record KeyPath(List<Bytes> names) {
         }
     }
 
-    /** Reads {@code /a/b}; slashes at the ends and repeated ones do not count. */
+    /** Parses a path such as {@code /a/b}, ignoring leading, trailing and repeated slashes. */
     public static KeyPath of(String text) {
         Bytes bytes = Bytes.of(text);
         byte[] raw = new byte[bytes.length()];
@@ -28,7 +28,7 @@ public record KeyPath(List<Bytes> names) {
         return parse(raw);
     }
 
-    /** Reads the bytes of a path; slashes at the ends and repeated ones do not count. */
+    /** Parses a path from bytes, ignoring leading, trailing and repeated slashes. */
     public static KeyPath parse(byte[] raw) {
         List<Bytes> names = new ArrayList<>();
         int start = 0;
@@ -51,12 +51,12 @@ public record KeyPath(List<Bytes> names) {
         return names.size();
     }
 
-    /** The last name; not for the root, which has none. */
+    /** Returns the last segment. Must not be called on the root. */
     public Bytes name() {
         return names.getLast();
     }
 
-    /** The directory that this is in; not for the root, which is in none. */
+    /** Returns the parent directory. Must not be called on the root. */
     public KeyPath parent() {
         return first(names.size() - 1);
     }
@@ -68,7 +68,7 @@ public record KeyPath(List<Bytes> names) {
         return new KeyPath(longer);
     }
 
-    /** The ancestor (or this) that has {@code depth} names. */
+    /** Returns the path of the first {@code depth} segments. */
     public KeyPath first(int depth) {
         return depth == names.size() ? this : new KeyPath(names.subList(0, depth));
     }
@@ -79,7 +79,10 @@ public record KeyPath(List<Bytes> names) {
                 && other.names.subList(0, names.size()).equals(names);
     }
 
-    /** True when a name from {@code depth} on begins with {@code _}: what listings and watchers above leave out. */
+    /**
+     * Whether a segment at or after {@code depth} starts with {@code _}, which hides the key from listings and watches
+     * of its ancestors.
+     */
     public boolean isHiddenBelow(int depth) {
         for (int i = depth; i < names.size(); i++) {
             if (isHidden(names.get(i))) {
@@ -89,7 +92,7 @@ public record KeyPath(List<Bytes> names) {
         return false;
     }
 
-    /** The rule for one name (v2 API, "Creating a hidden node"). */
+    /** Whether a segment is hidden (v2 API, "Creating a hidden node"). */
     public static boolean isHidden(Bytes name) {
         return name.at(0) == '_';
     }

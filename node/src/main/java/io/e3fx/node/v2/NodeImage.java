@@ -4,15 +4,12 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * How an event or an answer shows one node, without its children.
+ * A node as shown in an event or response, without its children.
  *
- * @param key where the node is
- * @param isDirectory rendered only when true
- * @param value present on files, but not on the {@code node} of a removal
- * @param expiry rendered unless never
- * @param ttlSeconds what was left of it when the image was made; rendered unless 0
- * @param modifiedIndex the index of the last change
- * @param createdIndex the index of the creation
+ * @param isDirectory rendered only if true
+ * @param value present for files, except in the {@code node} of a removal
+ * @param expiry rendered only if the node expires
+ * @param ttlSeconds the remaining TTL when the image was created; rendered unless 0
  */
 public record NodeImage(
         KeyPath key,

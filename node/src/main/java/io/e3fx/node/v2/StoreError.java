@@ -1,11 +1,10 @@
 package io.e3fx.node.v2;
 
 /**
- * A refusal by the rules of v2. Expected, replicated, rendered; never thrown.
+ * A v2 store error. It is a normal, replicated result that is sent to the client, never thrown.
  *
- * @param code number and text
- * @param cause what it is about, empty for none
- * @param etcdIndex the current index when it was refused
+ * @param cause the details, usually the key; may be empty
+ * @param etcdIndex the current index at the time of the error
  */
 public record StoreError(V2ErrorCode code, Bytes cause, long etcdIndex) {
     static StoreError at(V2ErrorCode code, KeyPath path, long etcdIndex) {

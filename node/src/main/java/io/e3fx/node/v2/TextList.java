@@ -3,10 +3,10 @@ package io.e3fx.node.v2;
 import java.util.List;
 
 /**
- * A list of texts as it was sent: role names or patterns. A list that was never sent differs from an empty one: answers show
- * it as {@code null}, and a later update makes it {@code []} (cases auth-roles, auth-users). Immutable.
+ * A list of role names or patterns as the client sent it. An absent list differs from an empty one: responses show it
+ * as {@code null} until an update turns it into {@code []} (cases auth-roles, auth-users). Immutable.
  *
- * @param texts in the order in which they came; none when nothing was sent
+ * @param texts in request order; empty if the list is absent
  * @param origin whether a list was sent
  */
 public record TextList(List<String> texts, Origin origin) {
@@ -20,9 +20,9 @@ public record TextList(List<String> texts, Origin origin) {
     }
 
     /**
-     * Keeps a copy.
+     * Copies the list.
      *
-     * @throws IllegalArgumentException when a list that was not sent has texts
+     * @throws IllegalArgumentException if an absent list has elements
      */
     public TextList {
         texts = List.copyOf(texts);
@@ -41,7 +41,7 @@ public record TextList(List<String> texts, Origin origin) {
         return of(List.of(texts));
     }
 
-    /** How many characters the texts have together. */
+    /** Returns the total number of characters. */
     int textLength() {
         return textLength(texts);
     }

@@ -2,7 +2,7 @@ package io.e3fx.node.v2;
 
 import java.util.Comparator;
 
-/** The order of texts' UTF-8 bytes, in which etcd sorts; that of Java's strings differs beyond U+FFFF. */
+/** Orders strings by their UTF-8 bytes, as etcd does. Java's natural order differs above U+FFFF. */
 enum TextOrder implements Comparator<String> {
     BY_UTF8_BYTES;
 

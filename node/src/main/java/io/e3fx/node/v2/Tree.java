@@ -8,11 +8,17 @@ import java.util.Deque;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** Walking down and copying along a path of the immutable tree. Nothing recurses: a key may be thousands of names deep. */
+/**
+ * Lookup and path copying in the immutable key tree. All operations are iterative, because a key may be thousands of
+ * levels deep.
+ */
 final class Tree {
     private Tree() {}
 
-    /** The node at {@code path}, or why there is none: 104 names the file in the way, 100 the first missing part. */
+    /**
+     * Finds the node at {@code path}. Error 104 names an ancestor that is a file; error 100 names the first missing
+     * segment.
+     */
     static Lookup find(Directory root, KeyPath path, long etcdIndex) {
         TreeNode node = root;
         for (int i = 0; i < path.depth(); i++) {
@@ -28,12 +34,12 @@ final class Tree {
         return new Lookup.Found(node);
     }
 
-    /** Puts {@code node} at {@code path}; directories missing on the way are made at {@code newIndex}. */
+    /** Stores {@code node} at {@code path}, creating missing parents at {@code newIndex}. */
     static Directory put(Directory root, KeyPath path, TreeNode node, long newIndex) {
         return copyUp(spine(root, path, newIndex), path, node);
     }
 
-    /** Takes away what is at {@code path}, if anything is. */
+    /** Removes the node at {@code path}, if any. */
     static Directory remove(Directory root, KeyPath path) {
         List<Directory> spine = spine(root, path, 0);
         Directory shorter = spine.removeLast().without(path.name());
@@ -62,7 +68,7 @@ final class Tree {
         return (Directory) changed;
     }
 
-    /** Hands every node of this subtree that has an expiry to {@code action}. */
+    /** Calls {@code action} for each node in the subtree that has a TTL. */
     static void forEachDue(KeyPath top, TreeNode node, Consumer<ExpiringKey> action) {
         Deque<Placed> open = new ArrayDeque<>();
         open.push(new Placed(top, node));

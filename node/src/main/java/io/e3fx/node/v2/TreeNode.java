@@ -12,10 +12,10 @@ public sealed interface TreeNode {
 
     Expiry expiry();
 
-    /** The bytes that this node and all below it take in memory, without its own name ({@link V2Store#bytes}). */
+    /** Returns the memory used by this subtree, excluding its own name ({@link V2Store#bytes}). */
     long bytes();
 
-    /** How many files this node is or has below it, hidden ones too. */
+    /** Returns the number of files in this subtree, including hidden ones. */
     long files();
 
     /** A key with a value, which may be empty. */
@@ -32,14 +32,13 @@ public sealed interface TreeNode {
     }
 
     /**
-     * A directory. Made by {@link #of}, which counts what is in it.
+     * A directory. Use {@link #of}, which computes the totals.
      *
-     * @param children by name, in the order of their bytes; hidden ones are among them
-     * @param modifiedIndex the index of the last change of the directory itself
-     * @param createdIndex the index of the creation
-     * @param expiry when it goes with all that is in it
-     * @param bytes what it and all below it take in memory
-     * @param files how many files are below it
+     * @param children by name, in byte order, including hidden ones
+     * @param modifiedIndex the index of the last change to the directory itself
+     * @param expiry when the directory and its contents expire
+     * @param bytes the memory used by the subtree
+     * @param files the number of files in the subtree
      */
     record Directory(
             TreePMap<Bytes, TreeNode> children,
@@ -51,7 +50,7 @@ public sealed interface TreeNode {
             implements TreeNode {
         static final Directory ROOT = empty(0, Expiry.NEVER);
 
-        /** A directory with these children, which are counted one by one. */
+        /** Creates a directory, computing its totals from the children. */
         public static Directory of(
                 TreePMap<Bytes, TreeNode> children, long modifiedIndex, long createdIndex, Expiry expiry) {
             long bytes = KeyFootprint.NODE;

@@ -3,9 +3,9 @@ package io.e3fx.node.v2;
 import java.util.List;
 import java.util.Optional;
 
-/** A request to change users, roles or the switch. Passwords are hashed before. */
+/** A request to change users or roles, or to enable or disable auth. Passwords are already hashed. */
 public sealed interface V2AuthChange {
-    /** How many characters its names and patterns have. */
+    /** Returns the total length of the names and patterns. */
     default int textLength() {
         return switch (this) {
             case PutUser(var name, var _, var roles) -> name.length() + roles.textLength();
@@ -23,38 +23,34 @@ public sealed interface V2AuthChange {
     }
 
     /**
-     * Makes a user. Changes an existing user if the request names no roles, and refuses it otherwise.
+     * Creates a user. If the user exists, the request is an update if it names no roles, and is rejected otherwise.
      *
-     * @param password empty when none was sent or an empty one, which is refused for a new user
+     * @param password empty if missing or empty in the request, which is rejected for a new user
      */
     record PutUser(String name, Optional<V2PasswordHash> password, TextList roles) implements V2AuthChange {}
 
-    /** Changes a user: first gives roles, then takes some. */
+    /** Updates a user; grants are applied before revocations. */
     record UpdateUser(String name, Optional<V2PasswordHash> password, List<String> grant, List<String> revoke)
             implements V2AuthChange {
-        /** Keeps copies. */
         public UpdateUser {
             grant = List.copyOf(grant);
             revoke = List.copyOf(revoke);
         }
     }
 
-    /** Removes a user. */
     record DeleteUser(String name) implements V2AuthChange {}
 
-    /** Makes a role. */
     record CreateRole(String name, V2Permissions permissions) implements V2AuthChange {}
 
-    /** Changes a role: first gives patterns, then takes some. */
+    /** Updates a role; grants are applied before revocations. */
     record UpdateRole(String name, Optional<V2Permissions> grant, Optional<V2Permissions> revoke)
             implements V2AuthChange {}
 
-    /** Removes a role; users keep its name. */
+    /** Deletes a role without removing it from the users' role lists. */
     record DeleteRole(String name) implements V2AuthChange {}
 
-    /** From now on rights are checked. Needs the user root; makes the role guest when there is none. */
+    /** Enables auth. Requires the root user, and creates the guest role if it is missing. */
     record Enable() implements V2AuthChange {}
 
-    /** From now on everybody may do all. */
     record Disable() implements V2AuthChange {}
 }

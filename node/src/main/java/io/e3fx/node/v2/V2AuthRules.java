@@ -7,11 +7,14 @@ import java.util.Optional;
 import java.util.TreeSet;
 
 /**
- * Carries out or refuses each change, in etcd's order of checks (cases auth-roles, auth-users, auth-enable-errors). etcd
- * makes several requests of a change; here it is one, so that no other change can come between.
+ * Validates and applies auth changes, with the checks in etcd's order (cases auth-roles, auth-users,
+ * auth-enable-errors). etcd splits a change into several requests; here it is atomic.
  */
 final class V2AuthRules {
-    /** Keys that etcd makes before its first write: a directory for all, one for users, one for roles, the switch. */
+    /**
+     * The keys that etcd creates before its first auth write: the auth, user and role directories, and the enabled
+     * flag.
+     */
     private static final int FOUNDING_WRITES = 4;
 
     private V2AuthRules() {}
@@ -170,7 +173,7 @@ final class V2AuthRules {
         return new Transition(auth, 0, new AuthOutcome.Refused(refusal));
     }
 
-    /** A refusal that etcd learns only from a write, so that even the refusal makes the directories. */
+    /** An error that etcd detects only when it writes, so the auth directories are created anyway. */
     private static Transition refusedInWriting(Auth auth, AuthRefusal refusal) {
         return new Transition(founded(auth), foundingWrites(auth), new AuthOutcome.Refused(refusal));
     }

@@ -5,10 +5,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The condition on a file of a compare-and-swap or compare-and-delete.
+ * The condition of a compare-and-swap or compare-and-delete.
  *
- * @param prevValue its value, if that matters
- * @param prevIndex its modifiedIndex as an unsigned number; 0 when that does not matter
+ * @param prevValue the expected value, if checked
+ * @param prevIndex the expected modifiedIndex (unsigned); 0 if not checked
  */
 public record V2Condition(Optional<Bytes> prevValue, long prevIndex) {
     int valueBytes() {
@@ -20,8 +20,8 @@ public record V2Condition(Optional<Bytes> prevValue, long prevIndex) {
     }
 
     /**
-     * The cause of error 101: names only what is wrong (case cas-both and its siblings), with the values byte for byte (case
-     * cas-special-cause).
+     * Returns the cause for error 101. It lists only the failed comparisons (cas-both and related cases), with the
+     * values verbatim (case cas-special-cause).
      */
     Bytes differenceFrom(TreeNode.File file) {
         List<Bytes> parts = new ArrayList<>();

@@ -3,21 +3,19 @@ package io.e3fx.node.v2;
 import java.util.Optional;
 
 /**
- * One successful change of the keyspace, for the writer's answer and for watchers.
+ * A successful keyspace change, as reported to the writer and to watchers.
  *
- * @param action what was done
- * @param visibility whether watchers hear of it
- * @param node the node as it is now
- * @param prevNode the node as it was, if there was one
+ * @param visibility whether watchers are notified
+ * @param node the node after the change
+ * @param prevNode the node before the change, if any
  */
 public record V2Event(Action action, Visibility visibility, NodeImage node, Optional<NodeImage> prevNode) {
 
-    /** The index that this change has made the current one. */
     public long etcdIndex() {
         return node.modifiedIndex();
     }
 
-    /** Whether a node went away, so that watchers below it hear of it, too. */
+    /** Whether a node was removed, in which case watchers of its descendants are also notified. */
     public boolean isRemoval() {
         return switch (action) {
             case DELETE, COMPARE_AND_DELETE, EXPIRE -> true;
@@ -25,7 +23,6 @@ public record V2Event(Action action, Visibility visibility, NodeImage node, Opti
         };
     }
 
-    /** The v2 API's words. */
     public enum Action {
         SET("set"),
         CREATE("create"),
@@ -41,13 +38,16 @@ public record V2Event(Action action, Visibility visibility, NodeImage node, Opti
             this.word = word;
         }
 
-        /** The word in the JSON. */
+        /** Returns the action's name in JSON. */
         public String word() {
             return word;
         }
     }
 
-    /** A refresh ({@code refresh=true}) takes a place in the history and wakes nobody. */
+    /**
+     * Whether watchers are notified; a refresh ({@code refresh=true}) is only recorded in the history. The constant
+     * names are stored in snapshots.
+     */
     public enum Visibility {
         TOLD,
         REFRESH

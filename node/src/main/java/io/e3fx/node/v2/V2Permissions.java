@@ -8,17 +8,14 @@ import java.util.Optional;
 import java.util.TreeSet;
 
 /**
- * Which keys may be read and written: patterns that end in {@code *} stand for all that begins so, others for one key (v2
- * API, auth_api.md). Immutable.
- *
- * @param read patterns
- * @param write patterns
+ * The key patterns that a role may read and write. A pattern ending in {@code *} matches a prefix; any other matches
+ * one key (v2 API, auth_api.md). Immutable.
  */
 public record V2Permissions(TextList read, TextList write) {
     /** The permissions of a role that was made without any. */
     public static final V2Permissions ABSENT = new V2Permissions(TextList.ABSENT, TextList.ABSENT);
 
-    /** All keys; but not the root without its slash, because no pattern fits an empty text. */
+    /** Matches all keys except the empty path (the root without a slash). */
     public static final V2Permissions ALL = new V2Permissions(TextList.of("/*"), TextList.of("/*"));
 
     int textLength() {
@@ -29,7 +26,7 @@ public record V2Permissions(TextList read, TextList write) {
         return read.isEmpty() && write.isEmpty();
     }
 
-    /** True when one of the patterns covers it; with depth only those that end in {@code *} count. */
+    /** Whether a pattern covers the access. Recursive access requires a pattern ending in {@code *}. */
     boolean allow(AccessRequest access) {
         TextList patterns = switch (access.kind()) {
             case READ -> read;
@@ -52,7 +49,7 @@ public record V2Permissions(TextList read, TextList write) {
         return new String(text.getBytes(UTF_8), ISO_8859_1);
     }
 
-    /** With more patterns; both lists are sorted then. */
+    /** Adds patterns and sorts both lists. */
     Changed grant(V2Permissions more) {
         TreeSet<String> reads = sorted(read);
         for (String pattern : more.read().texts()) {
@@ -69,7 +66,7 @@ public record V2Permissions(TextList read, TextList write) {
         return new Changed(of(reads, writes), Optional.empty());
     }
 
-    /** These permissions without some patterns. Missing patterns are ignored, and both lists are sorted then. */
+    /** Removes patterns, ignoring missing ones, and sorts both lists. */
     V2Permissions revoke(V2Permissions fewer) {
         TreeSet<String> reads = sorted(read);
         fewer.read().texts().forEach(reads::remove);
@@ -78,12 +75,7 @@ public record V2Permissions(TextList read, TextList write) {
         return of(reads, writes);
     }
 
-    /**
-     * The result of a grant.
-     *
-     * @param permissions from now on
-     * @param refusal the reason, if it was refused
-     */
+    /** The result of a grant: the resulting permissions, and the error if it was rejected. */
     record Changed(V2Permissions permissions, Optional<AuthRefusal> refusal) {}
 
     private Changed duplicate(String kind, String pattern) {

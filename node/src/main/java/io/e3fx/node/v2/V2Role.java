@@ -1,22 +1,21 @@
 package io.e3fx.node.v2;
 
 /**
- * A role. Immutable.
+ * A v2 role. Immutable.
  *
- * @param name not empty, without a slash
- * @param permissions of its users
+ * @param name non-empty, without slashes
  */
 public record V2Role(String name, V2Permissions permissions) {
-    /** The role that may do all; it is built in and never changes. */
+    /** The built-in role with full access, which cannot be modified. */
     public static final V2Role ROOT = new V2Role("root", V2Permissions.ALL);
 
-    /** The role of callers without a name, as enabling makes it when it is missing. */
+    /** The default role for anonymous callers, created when auth is enabled unless it already exists. */
     public static final V2Role GUEST = new V2Role("guest", V2Permissions.ALL);
 
     /**
-     * Checks the name.
+     * Validates the name.
      *
-     * @throws IllegalArgumentException when it can't be part of a path
+     * @throws IllegalArgumentException if it is not a valid path segment
      */
     public V2Role {
         V2User.checkName(name);
@@ -26,7 +25,7 @@ public record V2Role(String name, V2Permissions permissions) {
         return name.equals(ROOT.name);
     }
 
-    /** The root role may do all, also with the root itself, which no pattern fits. */
+    /** The root role allows everything, including the empty path, which its patterns do not match. */
     boolean allows(AccessRequest access) {
         return isRoot() || permissions.allow(access);
     }

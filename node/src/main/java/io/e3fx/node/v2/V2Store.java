@@ -14,32 +14,33 @@ import java.util.SortedSet;
 import java.util.function.Function;
 
 /**
- * The keyspace of the v2 API. Each operation gives the next value or a refusal; {@code now} only serves to tell how much of a
- * TTL is left. The index rises by one with each success and stays with each refusal (case get-index). Immutable.
+ * The immutable v2 keyspace. Each operation returns a new store or an error; {@code now} is used only to compute
+ * remaining TTLs. The index increases by one on success and is unchanged on error (case get-index).
  *
- * @param root the tree
- * @param expirations the nodes that expire
- * @param history the newest events, and the current index
+ * @param history the recent events and the current index
  */
 public record V2Store(Directory root, Expirations expirations, EventHistory history) {
     public static final V2Store EMPTY = new V2Store(Directory.ROOT, Expirations.NONE, EventHistory.EMPTY);
 
-    /** The content that a refresh keeps where there was no file: an empty value. */
+    /** The empty value that a refresh uses if the file did not exist. */
     private static final File NOTHING = new File(Bytes.EMPTY, 0, 0, Expiry.NEVER);
 
-    /** A keyspace as a snapshot holds it: what is due follows from the tree. */
+    /** Restores a keyspace from a snapshot, rebuilding the expirations from the tree. */
     public static V2Store restored(Directory root, EventHistory history) {
         List<ExpiringKey> due = new ArrayList<>();
         Tree.forEachDue(KeyPath.ROOT, root, due::add);
         return new V2Store(root, Expirations.of(due), history);
     }
 
-    /** The current index: that of the newest success. */
+    /** Returns the index of the last successful write. */
     public long etcdIndex() {
         return history.etcdIndex();
     }
 
-    /** A change outside the keyspace (a member, say) that takes an index (case cluster-member-add-remove). */
+    /**
+     * Consumes an index for a change outside the keyspace, such as a membership change (case
+     * cluster-member-add-remove).
+     */
     public V2Store withIndexTaken() {
         return new V2Store(root, expirations, history.withoutEventAt(etcdIndex() + 1));
     }
@@ -52,12 +53,12 @@ public record V2Store(Directory root, Expirations expirations, EventHistory hist
         return root.bytes() + expirations.bytes();
     }
 
-    /** How many files there are, hidden ones too. */
+    /** Returns the number of files, including hidden ones. */
     public long files() {
         return root.files();
     }
 
-    /** The same keys with no more than the newest {@code mostBytes} of events, one event at least. */
+    /** Trims the history to the given size, retaining at least the newest event. */
     public V2Store withHistoryWithin(long mostBytes) {
         return history.bytes() <= mostBytes ? this : new V2Store(root, expirations, history.within(mostBytes));
     }
@@ -71,12 +72,10 @@ public record V2Store(Directory root, Expirations expirations, EventHistory hist
         return expirations.due();
     }
 
-    /** When the next node goes by itself. */
     public Optional<Instant> nextExpiration() {
         return due().isEmpty() ? Optional.empty() : Optional.of(due().first().at());
     }
 
-    /** Does what is asked, or refuses it. */
     public KeyChange apply(KeyCommand command, Instant now) {
         return switch (command) {
             case KeyCommand.Set(var key, var content, var expiry) -> set(key, content, expiry, now);
@@ -91,7 +90,7 @@ public record V2Store(Directory root, Expirations expirations, EventHistory hist
         };
     }
 
-    /** Creates or replaces; a directory is never replaced. */
+    /** Creates a node or replaces a file; a directory is never replaced. */
     public KeyChange set(KeyPath path, Content content, Expiry expiry, Instant now) {
         return switch (get(path)) {
             case Lookup.Missing(StoreError error) ->
@@ -108,8 +107,8 @@ public record V2Store(Directory root, Expirations expirations, EventHistory hist
     }
 
     /**
-     * Creates a node that must not exist yet, and missing parents. A refresh makes an empty file, and since that is new
-     * watchers hear of it.
+     * Creates a node that must not exist yet, and any missing parents. A refresh creates an empty file and, because the
+     * file is new, notifies watchers.
      */
     public KeyChange create(KeyPath path, Content content, Expiry expiry, Instant now) {
         if (path.isRoot()) {
@@ -123,13 +122,13 @@ public record V2Store(Directory root, Expirations expirations, EventHistory hist
         };
     }
 
-    /** Creates below {@code directory} a node that is named by the new index in 20 digits (v2 API, in-order keys). */
+    /** Creates a child of {@code directory} named after the new index, padded to 20 digits (v2 API, in-order keys). */
     public KeyChange createInOrder(KeyPath directory, Content content, Expiry expiry, Instant now) {
         String name = String.format(Locale.ROOT, "%020d", etcdIndex() + 1);
         return create(directory.child(Bytes.of(name)), content, expiry, now);
     }
 
-    /** Changes what must be there: a file's value and expiry, a directory's expiry only. */
+    /** Updates an existing file's value and expiry, or an existing directory's expiry. */
     public KeyChange update(KeyPath path, Content.OfFile content, Expiry expiry, Instant now) {
         if (path.isRoot()) {
             return refused(V2ErrorCode.ROOT_IS_READ_ONLY, path);
@@ -140,7 +139,7 @@ public record V2Store(Directory root, Expirations expirations, EventHistory hist
             when content instanceof Content.Value(Bytes value) && !value.isEmpty() ->
                 refused(V2ErrorCode.NOT_A_FILE, path);
             case Lookup.Found(Directory old) -> {
-                // Only the answer shows the new index, not the directory (case update-dir).
+                // The response shows the new index, but the stored directory keeps its old one (case update-dir).
                 Directory next = old.expiring(expiry);
                 Visibility visibility = visibility(content);
                 NodeImage image = NodeImage.of(path, next, now).modifiedAt(etcdIndex() + 1);
@@ -164,7 +163,7 @@ public record V2Store(Directory root, Expirations expirations, EventHistory hist
         });
     }
 
-    /** Removes a file if {@code condition} holds for it; a directory never (the root's refusal has no cause). */
+    /** Deletes a file if {@code condition} holds. Directories are rejected; the error for the root has no cause. */
     public KeyChange compareAndDelete(KeyPath path, V2Condition condition, Instant now) {
         StoreError rootError = new StoreError(V2ErrorCode.NOT_A_FILE, Bytes.EMPTY, etcdIndex());
         return ifHolds(
@@ -189,7 +188,7 @@ public record V2Store(Directory root, Expirations expirations, EventHistory hist
         };
     }
 
-    /** Removes all that is due at {@code now}, each with an event of its own; a directory takes its children along. */
+    /** Deletes all nodes that have expired by {@code now}, with one event each. Directories are deleted recursively. */
     public Expired expire(Instant now) {
         V2Store store = this;
         List<Applied> applied = new ArrayList<>();
@@ -206,10 +205,9 @@ public record V2Store(Directory root, Expirations expirations, EventHistory hist
     }
 
     /**
-     * The result of a round of expiries.
+     * The result of expiring keys.
      *
-     * @param next the keyspace from now on
-     * @param applied the removals in their order
+     * @param applied the deletions, in order
      */
     public record Expired(V2Store next, List<Applied> applied) {
         public Expired {

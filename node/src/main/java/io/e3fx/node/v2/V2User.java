@@ -4,19 +4,18 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A user. Immutable.
+ * A v2 user. Immutable.
  *
- * @param name not empty, without a slash
- * @param password hashed
- * @param roles names of roles, which need not exist; as they were sent until an update sorts them
+ * @param name non-empty, without slashes
+ * @param roles the names of roles, which need not exist; in request order until an update sorts them
  */
 public record V2User(String name, V2PasswordHash password, TextList roles) {
     static final String ROOT = "root";
 
     /**
-     * Checks the name.
+     * Validates the name.
      *
-     * @throws IllegalArgumentException when it can't be part of a path
+     * @throws IllegalArgumentException if it is not a valid path segment
      */
     public V2User {
         checkName(name);
@@ -32,7 +31,7 @@ public record V2User(String name, V2PasswordHash password, TextList roles) {
         return roles.contains(V2Role.ROOT.name());
     }
 
-    /** This user with the role root if it is the user root, as etcd always gives it. */
+    /** Adds the root role if this is the root user, as etcd always does. */
     V2User withRootsRole() {
         if (!name.equals(ROOT) || hasRootRole()) {
             return this;

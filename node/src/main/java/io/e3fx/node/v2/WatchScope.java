@@ -1,21 +1,20 @@
 package io.e3fx.node.v2;
 
 /**
- * Decides which events a watcher hears. The rules for live events and for the history differ in etcd, and so here.
+ * Decides which events a watcher receives. As in etcd, the rules for live and historical events differ.
  *
  * @param key the watched node, which need not exist
- * @param depth whether nodes below count, too
+ * @param depth whether descendants are included
  */
 public record WatchScope(KeyPath key, Depth depth) {
-    /** How far down a watcher looks. */
     public enum Depth {
         NODE,
         RECURSIVE
     }
 
     /**
-     * Whether a live watcher hears of a change. Watchers above a hidden name do not hear of changes below it. The caller
-     * looks after removals of a directory above, because they depend on what was really removed.
+     * Whether a live watcher is notified of a change. Changes to hidden descendants are excluded. The caller handles
+     * the removal of an ancestor directory, which depends on the keys actually removed.
      */
     public boolean seesLive(KeyPath changed) {
         if (depth == Depth.NODE) {
@@ -25,8 +24,8 @@ public record WatchScope(KeyPath key, Depth depth) {
     }
 
     /**
-     * True when an event of the past is an answer: hidden names count here (case watch-hidden-history), and the removal
-     * of a directory fits every key whose text begins like it (case watch-past-deleted-prefix).
+     * Whether a historical event matches. Hidden keys are included (case watch-hidden-history), and a directory removal
+     * matches every key that has its path as a string prefix (case watch-past-deleted-prefix).
      */
     boolean findsInHistory(V2Event event) {
         if (event.visibility() == V2Event.Visibility.REFRESH) {

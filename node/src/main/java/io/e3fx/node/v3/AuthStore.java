@@ -7,32 +7,26 @@ import java.util.function.Predicate;
 import org.pcollections.TreePMap;
 
 /**
- * The users and roles of the v3 API, and their rights. Immutable.
+ * The v3 users, roles and permissions. Immutable.
  *
- * @param isEnabled whether rights count
- * @param revision rises by one with each change, from 1 on; it has nothing to do with that of the keys
- * @param users by their names
- * @param roles by their names
+ * @param revision the auth revision, which starts at 1, increases with each change, and is unrelated to the key
+ *     revision
+ * @param users by name
+ * @param roles by name
  */
 public record AuthStore(
         boolean isEnabled, long revision, TreePMap<String, V3User> users, TreePMap<String, V3Role> roles) {
-    /** The users and roles of a new cluster, in which every caller may do everything. */
+    /** The state of a new cluster, with auth disabled. */
     public static final AuthStore EMPTY = new AuthStore(false, 1, TreePMap.empty(), TreePMap.empty());
 
-    /**
-     * The result of a command.
-     *
-     * @param next users and roles from now on
-     * @param refusal the reason, if nothing changed
-     */
+    /** The result of a command: the resulting store, and the error if it was rejected. */
     public record Transition(AuthStore next, Optional<V3Refusal> refusal) {}
 
-    /** The user of that name. */
     public Optional<V3User> user(String name) {
         return Optional.ofNullable(users.get(name));
     }
 
-    /** The role of that name; there need not be one for root to have it. */
+    /** Finds a role. The root role can be granted without being defined. */
     public Optional<V3Role> role(String name) {
         return Optional.ofNullable(roles.get(name));
     }
@@ -57,7 +51,7 @@ public record AuthStore(
         return new AuthStore(isEnabled, revision + 1, users, roles.plus(role.name(), role));
     }
 
-    /** Removes a role, also from its users. */
+    /** Deletes a role and revokes it from all users. */
     AuthStore withoutRole(String name) {
         TreePMap<String, V3User> left = users;
         for (V3User user : users.values()) {
@@ -68,20 +62,20 @@ public record AuthStore(
         return new AuthStore(isEnabled, revision + 1, left, roles.minus(name));
     }
 
-    /** Does what is asked of users and roles, if {@code caller} may. */
+    /** Applies an auth change if {@code caller} is authorized. */
     public Transition apply(V3AuthChange command, Caller caller) {
         Optional<V3Refusal> refusal = command instanceof V3AuthChange.Login
-                ? Optional.empty() // who asks for a token has none yet
+                ? Optional.empty() // A caller that is logging in has no token yet.
                 : refusal(caller, new RequiredPermission.Root(), V3Leases.NONE);
         return refusal.isPresent() ? new Transition(this, refusal) : V3AuthRules.apply(this, command);
     }
 
-    /** Why {@code caller} may not do what is asked of the store, if so; the leases are those that there are now. */
+    /** Authorizes a store request against the current leases; returns the error, or empty if it is allowed. */
     public Optional<V3Refusal> refusal(Caller caller, V3Request<?> request, V3Leases leases) {
         return isEnabled ? refusal(caller, RequiredPermission.of(request), leases) : Optional.empty();
     }
 
-    /** Why {@code caller} may not do what needs this, if so; likewise. */
+    /** Checks that {@code caller} has a permission; returns the error, or empty if it does. */
     public Optional<V3Refusal> refusal(Caller caller, RequiredPermission required, V3Leases leases) {
         if (!isEnabled) {
             return Optional.empty();
@@ -97,8 +91,7 @@ public record AuthStore(
     }
 
     private Optional<V3Refusal> refusal(V3User user, long foundAt, RequiredPermission required, V3Leases leases) {
-        // As in etcd, requests that only root may make are not refused for this: otherwise two
-        // changes of users could never be under way.
+        // As in etcd, admin requests skip this check; otherwise concurrent auth changes would always fail.
         if (foundAt < revision && isAboutKeys(required)) {
             return Optional.of(V3Refusal.AUTH_REVISION_OLD);
         }
@@ -144,7 +137,7 @@ public record AuthStore(
         };
     }
 
-    /** Looks at the ranges that the user's roles may read, or write, or at one after the other. */
+    /** Tests the user's readable or writable ranges; for READWRITE, both must pass. */
     private boolean may(V3User user, V3Permission.Type type, Predicate<List<KeyRange>> isEnough) {
         return switch (type) {
             case READ, WRITE -> isEnough.test(granted(user, type));

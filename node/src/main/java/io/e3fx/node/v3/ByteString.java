@@ -3,7 +3,7 @@ package io.e3fx.node.v3;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
-/** A key or a value: any bytes. Ordered as unsigned bytes, which is the order of keys. Immutable. */
+/** An immutable byte string for keys and values. Compares as unsigned bytes, which is the key order. */
 public final class ByteString implements Comparable<ByteString> {
     public static final ByteString EMPTY = new ByteString(new byte[0]);
 
@@ -18,7 +18,7 @@ public final class ByteString implements Comparable<ByteString> {
         return owning(text.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** These bytes themselves, without a copy: the caller hands them over and never changes them again. */
+    /** Wraps an array without copying it. The caller must not modify the array afterwards. */
     public static ByteString owning(byte[] bytes) {
         return bytes.length == 0 ? EMPTY : new ByteString(bytes);
     }
@@ -31,7 +31,7 @@ public final class ByteString implements Comparable<ByteString> {
         return bytes.length == 0;
     }
 
-    /** The lowest one above this. */
+    /** Returns the next byte string in sort order, by appending a zero byte. */
     ByteString withZeroBehind() {
         return new ByteString(Arrays.copyOf(bytes, bytes.length + 1));
     }
@@ -41,13 +41,13 @@ public final class ByteString implements Comparable<ByteString> {
         return length == bytes.length ? this : owning(Arrays.copyOf(bytes, length));
     }
 
-    /** How many bytes at the beginning are the same in both. */
+    /** Returns the length of the common prefix. */
     public int common(ByteString other) {
         int mismatch = Arrays.mismatch(bytes, other.bytes);
         return mismatch < 0 ? bytes.length : mismatch;
     }
 
-    /** Copies {@code length} bytes from {@code from} on to {@code target} from {@code offset} on. */
+    /** Copies {@code length} bytes starting at {@code from} into {@code target} at {@code offset}. */
     public void copyTo(int from, byte[] target, int offset, int length) {
         System.arraycopy(bytes, from, target, offset, length);
     }
@@ -72,7 +72,7 @@ public final class ByteString implements Comparable<ByteString> {
         return Arrays.hashCode(bytes);
     }
 
-    /** The text, with U+FFFD where the bytes are no UTF-8. */
+    /** Decodes the bytes as UTF-8, replacing invalid sequences with U+FFFD. */
     @Override
     public String toString() {
         return new String(bytes, StandardCharsets.UTF_8);

@@ -3,15 +3,15 @@ package io.e3fx.node.v3;
 /** The caller of a request, in a form that can be part of the log. */
 public sealed interface Caller {
     /**
-     * A user who has logged in.
+     * An authenticated user.
      *
-     * @param authRevision the revision of users and roles at that time: with a later one the user may be another
+     * @param authRevision the auth revision at authentication; at a later revision the user may have changed
      */
     record User(String name, long authRevision) implements Caller {}
 
-    /** A caller without a name. */
+    /** An unauthenticated caller. */
     record Nobody() implements Caller {}
 
-    /** A member of the cluster for itself, such as for a lease that has run out: may do everything. */
+    /** A member making an internal request, such as a lease expiry. Has all permissions. */
     record Member() implements Caller {}
 }

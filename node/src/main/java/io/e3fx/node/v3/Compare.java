@@ -3,46 +3,45 @@ package io.e3fx.node.v3;
 import java.util.List;
 
 /**
- * A condition of a transaction. It must hold for every pair of a range; an empty range compares as one pair without a value,
- * whose numbers are 0.
+ * A transaction condition, which must hold for every key in a range. An empty range compares as a single key with no
+ * value and all numeric fields 0.
  *
- * @param keys the range
- * @param result how the pair must be, compared with {@code target}
- * @param target the compared field, and the value to compare it with
+ * @param result the comparison operator
+ * @param target the compared field and the value to compare it with
  */
 public record Compare(KeyRange keys, Result result, Target target) {
     private static final KeyValue MISSING = KeyValue.deletion(ByteString.EMPTY, 0);
 
-    /** etcd's results. */
+    /** etcd's comparison operators. */
     public enum Result {
         EQUAL,
         GREATER,
         LESS,
         NOT_EQUAL,
 
-        /** A number that etcd does not know: holds (case txn-compare-unknown). */
+        /** An unrecognized operator, which etcd treats as true (case txn-compare-unknown). */
         UNKNOWN
     }
 
     /** etcd's targets, each with the number or value to compare with. */
     public sealed interface Target {}
 
-    /** How often the key was put since its creation. */
+    /** The number of puts since the key was created. */
     public record Version(long version) implements Target {}
 
-    /** The revision of the key's creation; 0 holds for a key that is not there. */
+    /** The key's create revision; 0 for a missing key. */
     public record Create(long createRevision) implements Target {}
 
     /** The revision of the key's last put. */
     public record Mod(long modRevision) implements Target {}
 
-    /** The value. A missing pair has none, so nothing holds for it, not even {@link Result#NOT_EQUAL}. */
+    /** The key's value. For a missing key every comparison fails, even {@link Result#NOT_EQUAL}. */
     public record Value(ByteString value) implements Target {}
 
-    /** The lease that the key hangs on. */
+    /** The lease attached to the key. */
     public record Lease(long lease) implements Target {}
 
-    /** A number that etcd does not know: counts as equal (case txn-compare-unknown). */
+    /** An unrecognized target, which etcd treats as equal (case txn-compare-unknown). */
     public record Unknown() implements Target {}
 
     int bytes() {

@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Carries out one operation with all that is nested in it. Comparisons and checks see the store from before, reads also see
- * earlier writes of the operation; all changes get one revision. For one use.
+ * Executes one operation, including nested ones. Comparisons and checks see the original store, whereas reads also see
+ * the operation's earlier writes. All changes share one revision. Not reusable.
  */
 final class Execution {
     private final V3Store before;
@@ -20,13 +20,13 @@ final class Execution {
         this.leases = before.leases();
     }
 
-    /** The store with all that was done until now. */
+    /** Returns the store with all changes made so far. */
     V3Store store() {
         return before.with(keyspace, leases);
     }
 
     /**
-     * The refusal of {@code op}, or of a nested operation that would be carried out; if there is one, nothing may be done.
+     * Validates {@code op} and the nested operations that would run. If this returns an error, nothing may be executed.
      */
     Optional<V3Refusal> refusal(Op<?> op) {
         return switch (op) {
@@ -50,7 +50,6 @@ final class Execution {
                 : Optional.empty();
     }
 
-    /** Does it. */
     V3Response run(Op<?> op) {
         return switch (op) {
             case V3Request.Range range -> store().read(range);
@@ -75,7 +74,7 @@ final class Execution {
         Optional<KeyValue> prev = keyspace.get(put.key());
         long revision = before.revision() + 1;
         KeyValue next = new KeyValue(
-                // The key is kept once, however many versions it has.
+                // All versions share one key instance.
                 prev.map(KeyValue::key).orElse(put.key()),
                 put.options().contains(Option.IGNORE_VALUE) ? prev.orElseThrow().value() : put.value(),
                 prev.map(KeyValue::createRevision).orElse(revision),
@@ -88,7 +87,7 @@ final class Execution {
         return new V3Response.Put(revision, isAsked ? prev : Optional.empty());
     }
 
-    /** Deletes {@code pairs}, which must all be there. */
+    /** Deletes {@code pairs}, which must all exist. */
     List<KeyValue> deleteAll(List<KeyValue> pairs) {
         for (KeyValue pair : pairs) {
             keyspace = keyspace.with(KeyValue.deletion(pair.key(), before.revision() + 1));

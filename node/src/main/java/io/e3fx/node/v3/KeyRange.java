@@ -5,11 +5,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A range of keys as etcd writes it.
+ * A key range in etcd's notation.
  *
- * @param key the first key
- * @param rangeEnd the first key behind the range. Empty: the range is {@code key} alone. One zero byte: the range has no
- *     end. At or below {@code key}: nothing is in the range.
+ * @param key the start, inclusive
+ * @param rangeEnd the end, exclusive. Empty means only {@code key}, and a single zero byte means no upper bound. Any
+ *     other value up to {@code key} gives an empty range.
  */
 public record KeyRange(ByteString key, ByteString rangeEnd) implements Comparable<KeyRange> {
     private static final Comparator<KeyRange> ORDER =
@@ -30,7 +30,7 @@ public record KeyRange(ByteString key, ByteString rangeEnd) implements Comparabl
         return !endsAfter(key);
     }
 
-    /** The bytes with which all keys of the range begin. */
+    /** Returns a prefix shared by all keys in the range. */
     public ByteString beginning() {
         if (rangeEnd.isEmpty()) {
             return key;
@@ -57,9 +57,9 @@ public record KeyRange(ByteString key, ByteString rangeEnd) implements Comparabl
     }
 
     /**
-     * True when each key that could be in the range is in one of the others, which together may have no gap.
+     * Whether the union of {@code others} contains every possible key in this range.
      *
-     * @param others in their order
+     * @param others must be sorted
      */
     boolean isCoveredBy(List<KeyRange> others) {
         // There is no empty key.
@@ -75,7 +75,7 @@ public record KeyRange(ByteString key, ByteString rangeEnd) implements Comparabl
         return next.filter(this::contains).isEmpty();
     }
 
-    /** The lowest key above all of the range; empty when the range has no end. */
+    /** Returns the first key after the range, or empty if the range is unbounded. */
     private Optional<ByteString> firstBehind() {
         if (rangeEnd.isEmpty()) {
             return Optional.of(key.withZeroBehind());

@@ -1,18 +1,17 @@
 package io.e3fx.node.v3;
 
 /**
- * A version of a key: the pair that a put made, or the deletion of the key.
+ * A version of a key, created by a put or a deletion.
  *
- * @param key the key
- * @param value its value; empty in a deletion
- * @param createRevision of the key's last creation; 0 in a deletion
- * @param modRevision the revision that made this version
- * @param version how often the key was put since its creation, 1 for the creation; 0 in a deletion
- * @param lease the lease that the key hangs on; 0 for none
+ * @param value empty for a deletion
+ * @param createRevision the revision at which the key was last created; 0 for a deletion
+ * @param modRevision the revision of this version
+ * @param version the number of puts since creation, starting at 1; 0 for a deletion
+ * @param lease the attached lease; 0 for none
  */
 public record KeyValue(
         ByteString key, ByteString value, long createRevision, long modRevision, long version, long lease) {
-    /** The bytes that a version takes beside its key and value, and further ones on a lease. */
+    /** The overhead per version, excluding its key, value and lease attachment. */
     private static final long OWN_BYTES = 128;
 
     private static final long LEASE_BYTES = 56;
@@ -26,7 +25,9 @@ public record KeyValue(
         return version == 0;
     }
 
-    /** How much of a member's memory it takes at most. Versions of a key mostly share it, but each is counted with it. */
+    /**
+     * Returns an upper bound on the memory used. Each version is charged for its key, although they usually share it.
+     */
     public long bytes() {
         return OWN_BYTES + key.length() + value.length() + (lease == V3Lease.NONE ? 0 : LEASE_BYTES);
     }

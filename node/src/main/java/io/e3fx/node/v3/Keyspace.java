@@ -7,19 +7,19 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * All kept versions of all keys, in three orders. A key changes at most once in a revision. Immutable.
+ * All retained versions of all keys, indexed in three ways. A key changes at most once per revision. Immutable.
  *
- * <p>Compaction hides at once what is older than the compacted revision. The memory comes back by {@link #swept}, in pieces,
- * so that no step takes long.
+ * <p>Compaction immediately hides versions older than the compacted revision. {@link #swept} frees their memory
+ * incrementally, so that no step takes long.
  *
- * @param live the present pairs, by key
+ * @param live the current key-values, by key
  * @param versions all versions and deletions, by key and revision
- * @param log the changes in the order in which they were made, from the compacted revision on; watches read it
- * @param revision that of the newest change, 1 before the first
- * @param compactedRevision the oldest one that can be read; -1 before the first compaction
- * @param sweptChanges how many changes at the beginning of the log need no look any more
- * @param bytes the memory that all versions take
- * @param liveBytes the part of it that no compaction can free
+ * @param log the changes since the compacted revision in chronological order, for watches
+ * @param revision the current revision; initially 1
+ * @param compactedRevision the oldest readable revision; -1 before the first compaction
+ * @param sweptChanges the number of changes at the start of the log that are already swept
+ * @param bytes the memory used by all versions
+ * @param liveBytes the part of {@code bytes} that compaction cannot free
  */
 public record Keyspace(
         PersistentList<KeyValue> live,
@@ -36,11 +36,11 @@ public record Keyspace(
     static final Keyspace EMPTY = restored(List.of(), List.of(), 1, -1, 0);
 
     /**
-     * A keyspace as a snapshot holds it.
+     * Restores a keyspace from a snapshot.
      *
-     * @param versions in their order
-     * @param log in its order; each change is one of {@code versions}
-     * @throws IllegalArgumentException if {@code versions} are in no order
+     * @param versions sorted by key and revision
+     * @param log elements of {@code versions}, in chronological order
+     * @throws IllegalArgumentException if {@code versions} is not sorted
      */
     public static Keyspace restored(
             List<KeyValue> versions, List<KeyValue> log, long revision, long compactedRevision, int sweptChanges) {
@@ -69,12 +69,12 @@ public record Keyspace(
                 live.stream().mapToLong(KeyValue::bytes).sum());
     }
 
-    /** The pair of {@code key} now. */
+    /** Returns the current version of {@code key}. */
     public Optional<KeyValue> get(ByteString key) {
         return get(key, revision);
     }
 
-    /** The pair of {@code key} as it was at {@code atRevision}, which must not be compacted. */
+    /** Returns the version of {@code key} at {@code atRevision}, which must not be compacted. */
     Optional<KeyValue> get(ByteString key, long atRevision) {
         int position = end(key, atRevision) - 1;
         return isOf(key, position)
@@ -82,7 +82,7 @@ public record Keyspace(
                 : Optional.empty();
     }
 
-    /** The next version of {@code key} or its deletion behind {@code afterRevision}, if it is still kept. */
+    /** Returns the first retained version or deletion of {@code key} after {@code afterRevision}. */
     public Optional<KeyValue> next(ByteString key, long afterRevision) {
         int position = end(key, afterRevision);
         return position < versions.size() && isOf(key, position)
@@ -90,12 +90,12 @@ public record Keyspace(
                 : Optional.empty();
     }
 
-    /** The pairs of {@code keys} now, in the order of keys: a view, whose size costs no walk. */
+    /** Returns a sorted view of the current key-values in a range. Its size is known without a scan. */
     public List<KeyValue> range(KeyRange keys) {
         return within(live, keys);
     }
 
-    /** The pairs of {@code keys} as they were at {@code atRevision}, which must not be compacted. */
+    /** Returns the key-values in a range at {@code atRevision}, which must not be compacted. */
     public List<KeyValue> range(KeyRange keys, long atRevision) {
         if (atRevision >= revision) {
             return range(keys);
@@ -119,16 +119,16 @@ public record Keyspace(
     }
 
     /**
-     * The changes of {@code atRevision} in {@code keys}, in their order. A reader that asks for one revision after the other
+     * Returns the changes to {@code keys} in one revision, in order. A reader that requests consecutive revisions
      * misses nothing and needs no queue.
      *
-     * @throws IllegalArgumentException if {@code atRevision} is below the compacted one
+     * @throws IllegalArgumentException if {@code atRevision} is below the compacted revision
      */
     public List<V3Event> events(long atRevision, KeyRange keys) {
         return events(atRevision, change -> keys.contains(change.key()));
     }
 
-    /** The same for the changes that {@code filter} accepts; a {@link LazyList} if there are many. */
+    /** Returns the changes in one revision that match {@code filter}, as a {@link LazyList} if there are many. */
     public List<V3Event> events(long atRevision, Predicate<KeyValue> filter) {
         if (atRevision < compactedRevision) {
             throw new IllegalArgumentException("compacted: " + atRevision);
@@ -142,10 +142,11 @@ public record Keyspace(
     }
 
     /**
-     * The first revision from {@code atRevision} on that changed something in {@code keys}; the one behind the current revision if
-     * none did. It costs as much as the way there in the log or as all versions of the keys, whichever is less.
+     * Returns the first revision at or after {@code atRevision} that changed {@code keys}, or the current revision plus
+     * one if none did. The cost is proportional to the distance in the log or the number of versions in the range,
+     * whichever is smaller.
      *
-     * @param atRevision not below the compacted one
+     * @param atRevision at least the compacted revision
      */
     public long nextChange(long atRevision, KeyRange keys) {
         if (atRevision > revision) {
@@ -171,7 +172,7 @@ public record Keyspace(
                         .orElse(revision + 1);
     }
 
-    /** All changes from {@code atRevision} on that are still in the log: a view. */
+    /** Returns a view of the retained changes at or after {@code atRevision}. */
     public List<KeyValue> changes(long atRevision) {
         return log.subList(log.end(change -> change.modRevision() < atRevision), log.size());
     }
@@ -183,9 +184,9 @@ public record Keyspace(
     }
 
     /**
-     * This keyspace with a new version of a key or its deletion.
+     * Adds a version or deletion of a key.
      *
-     * @param change of the current revision or the next one
+     * @param change must belong to the current or the next revision
      */
     Keyspace with(KeyValue change) {
         ByteString key = change.key();
@@ -207,7 +208,7 @@ public record Keyspace(
                         - (isThere ? live.get(position).bytes() : 0));
     }
 
-    /** This keyspace without what was replaced or deleted at or before {@code atRevision}. */
+    /** Hides the versions that were replaced or deleted at or before {@code atRevision}. */
     Keyspace compacted(long atRevision) {
         return new Keyspace(live, versions, log, revision, atRevision, 0, bytes, liveBytes);
     }
@@ -217,7 +218,7 @@ public record Keyspace(
         return sweptChanges < log.size() && log.get(sweptChanges).modRevision() <= compactedRevision;
     }
 
-    /** This keyspace after looking at up to {@code changes} old changes and letting go of what they replaced. */
+    /** Processes up to {@code changes} compacted changes and frees the versions that they replaced. */
     Keyspace swept(int changes) {
         Keyspace next = this;
         for (int i = 0; i < changes && next.isSweepLeft(); i++) {
@@ -226,7 +227,7 @@ public record Keyspace(
         return next;
     }
 
-    /** Changes of the compacted revision itself stay in the log, for a watch can begin there. */
+    /** Changes at the compacted revision stay in the log, because a watch can start there. */
     private Keyspace sweptOnce() {
         KeyValue change = log.get(sweptChanges);
         boolean isOld = change.modRevision() < compactedRevision;
@@ -257,7 +258,7 @@ public record Keyspace(
         return end(version.key(), version.modRevision()) - 1;
     }
 
-    /** The position behind the versions of {@code key} up to {@code atRevision} among all versions. */
+    /** Returns the position just after the last version of {@code key} at or before {@code atRevision}. */
     private int end(ByteString key, long atRevision) {
         return versions.end(version -> {
             int order = version.key().compareTo(key);

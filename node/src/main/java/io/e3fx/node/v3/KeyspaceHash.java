@@ -4,13 +4,13 @@ import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 
 /**
- * A checksum of all that can be read up to a revision: members with the same data have the same, however far each has got with
- * letting go of what compaction has forgotten. Takes time in proportion to the whole store.
+ * A checksum of all readable data up to a revision. It is the same on members with the same data, regardless of how
+ * much compacted history each has freed. Takes time proportional to the size of the store.
  */
 public final class KeyspaceHash {
     private KeyspaceHash() {}
 
-    /** An unsigned number of 32 bits; {@code atRevision} must be readable. */
+    /** Returns the unsigned 32-bit hash; {@code atRevision} must be readable. */
     public static int of(Keyspace keyspace, long atRevision) {
         CRC32C checksum = new CRC32C();
         ByteBuffer numbers = ByteBuffer.allocate(4 * Long.BYTES);

@@ -36,7 +36,7 @@ public final class LazyList<E> extends AbstractList<E> {
         return size <= MAX_EAGER_SIZE ? elements.get().toList() : lazy(size, elements);
     }
 
-    /** The same, but lazy at any size: for elements that are large themselves. */
+    /** Returns a list that is lazy regardless of its size, for large elements. */
     public static <E> List<E> lazy(int size, Supplier<Stream<E>> elements) {
         return new LazyList<>(size, elements);
     }

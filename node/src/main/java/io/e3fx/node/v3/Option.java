@@ -1,19 +1,19 @@
 package io.e3fx.node.v3;
 
-/** The switches of etcd's requests. A request that does not know one leaves it without effect. */
+/** The boolean flags of etcd's requests. A request ignores flags that do not apply to it. */
 public enum Option {
-    /** Range: the pairs come without their values. */
+    /** Range: omit the values. */
     KEYS_ONLY,
 
-    /** Range: only the number of keys comes. */
+    /** Range: return only the number of keys. */
     COUNT_ONLY,
 
-    /** Put, DeleteRange: the pairs before come, too. */
+    /** Put, DeleteRange: also return the previous key-values. */
     PREV_KV,
 
-    /** Put: the key, which must be there, keeps its value. */
+    /** Put: keep the current value; the key must exist. */
     IGNORE_VALUE,
 
-    /** Put: the key, which must be there, keeps its lease. */
+    /** Put: keep the current lease; the key must exist. */
     IGNORE_LEASE
 }

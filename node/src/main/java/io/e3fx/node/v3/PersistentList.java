@@ -10,13 +10,13 @@ import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 
 /**
- * An immutable list whose changes share all but one path with the list before: a B+ tree by position. Reading, changing
- * and searching take logarithmic time; a {@link #subList} is a view. Two lists with equal elements are equal, however
- * their trees have grown.
+ * An immutable list, implemented as a B+ tree indexed by position; an update copies only one path. Access, update and
+ * search take logarithmic time, and {@link #subList} returns a view. Equality depends only on the elements, not on the
+ * tree's shape.
  *
- * <p>Nodes that shrink are not merged, only empty ones go: what is deleted is mostly deleted in a row.
+ * <p>Underfull nodes are removed when empty rather than merged, because deletions are mostly contiguous.
  *
- * @param <E> what it holds
+ * @param <E> the element type
  */
 public final class PersistentList<E> extends AbstractList<E> implements RandomAccess {
     private static final int WIDTH = 64;
@@ -28,7 +28,6 @@ public final class PersistentList<E> extends AbstractList<E> implements RandomAc
         this.root = root;
     }
 
-    /** The elements of {@code source} in its order. */
     public static <E> PersistentList<E> of(Collection<? extends E> source) {
         Node[] nodes = nodes(source.toArray(), WIDTH, Leaf::new);
         while (nodes.length > 1) {
@@ -43,7 +42,7 @@ public final class PersistentList<E> extends AbstractList<E> implements RandomAc
     }
 
     @Override
-    @SuppressWarnings("unchecked") // Only elements of this type get in.
+    @SuppressWarnings("unchecked") // Only elements of type E are stored.
     public E get(int position) {
         Objects.checkIndex(position, size());
         Node node = root;
@@ -56,8 +55,11 @@ public final class PersistentList<E> extends AbstractList<E> implements RandomAc
         return (E) ((Leaf) node).elements[rest];
     }
 
-    /** The end of the elements for which {@code isBefore} holds; they must all stand before the others. */
-    @SuppressWarnings("unchecked") // Only elements of this type get in.
+    /**
+     * Returns the position of the first element that does not match {@code isBefore}, or the size if all match.
+     * Matching elements must form a prefix of the list.
+     */
+    @SuppressWarnings("unchecked") // Only elements of type E are stored.
     int end(Predicate<? super E> isBefore) {
         Node node = root;
         int start = 0;
@@ -86,17 +88,14 @@ public final class PersistentList<E> extends AbstractList<E> implements RandomAc
         return low;
     }
 
-    /** This list with {@code element} before what is at {@code position} now. */
     PersistentList<E> inserted(int position, E element) {
         return edited(position, 0, element);
     }
 
-    /** This list with {@code element} instead of what is at {@code position}. */
     PersistentList<E> replaced(int position, E element) {
         return edited(position, 1, element);
     }
 
-    /** This list without what is at {@code position}. */
     PersistentList<E> removed(int position) {
         return edited(position, 1);
     }
@@ -131,8 +130,8 @@ public final class PersistentList<E> extends AbstractList<E> implements RandomAc
     }
 
     /**
-     * The width of the left part of a node that is cut. It is a half, but a node that grows at its end stays full: a log
-     * grows so, and sorted keys do.
+     * Returns the size of the left node after a split. This is normally half, but a node that was appended to stays
+     * full, which suits logs and sorted inserts.
      */
     private static int widthAfter(Object[] parts, boolean grewAtEnd) {
         return parts.length <= WIDTH || grewAtEnd ? WIDTH : (parts.length + 1) / 2;
@@ -182,7 +181,7 @@ public final class PersistentList<E> extends AbstractList<E> implements RandomAc
     private static final class Branch implements Node {
         private final Node[] children;
 
-        /** The end of each child's elements. */
+        /** The cumulative sizes of the children. */
         private final int[] ends;
 
         Branch(Node[] children) {
@@ -209,7 +208,7 @@ public final class PersistentList<E> extends AbstractList<E> implements RandomAc
             return child == 0 ? 0 : ends[child - 1];
         }
 
-        /** The child that has the element at {@code position}; behind all of them, the last one. */
+        /** Returns the child that contains {@code position}, or the last child if the position is past the end. */
         int childAt(int position) {
             int found = Arrays.binarySearch(ends, position + 1);
             return Math.min(found < 0 ? -found - 1 : found, children.length - 1);

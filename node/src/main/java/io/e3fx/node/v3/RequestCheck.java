@@ -5,15 +5,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Refuses requests that are wrong whatever the store holds, as etcd does before it proposes them. */
+/** Validates requests independently of the store's contents, as etcd does before it proposes them. */
 public final class RequestCheck {
     private RequestCheck() {}
 
     /**
-     * Why {@code request} cannot be proposed, if so.
+     * Returns the validation error for {@code request}, if any.
      *
-     * @param maxTxnOps how many comparisons or operations a list of a transaction may have ({@code --max-txn-ops}); a nested
-     *     one may have what the longest list above it leaves
+     * @param maxTxnOps the maximum length of each list in a transaction ({@code --max-txn-ops}); for a nested
+     *     transaction it is reduced by the length of the parent's longest list
      */
     public static Optional<V3Refusal> refusal(V3Request<?> request, int maxTxnOps) {
         Optional<V3Refusal> refusal = ofRequest(request, maxTxnOps);

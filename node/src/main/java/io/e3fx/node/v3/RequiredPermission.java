@@ -4,37 +4,40 @@ import io.e3fx.node.v3.V3Request.Op;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The right that a request needs while authentication is enabled. */
+/** The permission that a request requires while auth is enabled. */
 public sealed interface RequiredPermission {
-    /** To be any user. */
+    /** Requires any authenticated user. */
     record AnyUser() implements RequiredPermission {}
 
-    /** To have the role root. */
+    /** Requires the root role. */
     record Root() implements RequiredPermission {}
 
-    /** To be that user, or to have the role root. */
+    /** Requires the given user or the root role. */
     record Oneself(String user) implements RequiredPermission {}
 
-    /** To have that role, or the role root. */
+    /** Requires the given role or the root role. */
     record HasRole(String role) implements RequiredPermission {}
 
-    /** A right to all keys of a range. */
+    /** Requires a permission on all keys in a range. */
     record Keys(V3Permission.Type type, KeyRange keys) implements RequiredPermission {}
 
-    /** A right to all keys that hang on a lease. */
+    /** Requires a permission on all keys attached to a lease. */
     record KeysOf(V3Permission.Type type, long lease) implements RequiredPermission {}
 
-    /** To read all keys that hang on any lease. */
+    /** Requires read permission on all keys attached to any lease. */
     record EveryLease() implements RequiredPermission {}
 
-    /** Each of these. */
+    /** Requires all of the given permissions. */
     record All(List<RequiredPermission> needs) implements RequiredPermission {
         public All {
             needs = List.copyOf(needs);
         }
     }
 
-    /** The right that {@code request} needs; both branches of a transaction count, whichever will be carried out. */
+    /**
+     * Returns the permission that {@code request} requires. Both branches of a transaction are included, regardless of
+     * which will run.
+     */
     static RequiredPermission of(V3Request<?> request) {
         return switch (request) {
             case V3Request.Range range -> new Keys(V3Permission.Type.READ, range.keys());

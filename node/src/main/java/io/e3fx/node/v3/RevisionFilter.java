@@ -1,8 +1,7 @@
 package io.e3fx.node.v3;
 
-/** Which revisions a pair must have to come in a range. The bounds are included; 0 is none. */
+/** Filters range results by revision. The bounds are inclusive; 0 means unbounded. */
 public record RevisionFilter(long minModRevision, long maxModRevision, long minCreateRevision, long maxCreateRevision) {
-    /** Lets all through. */
     public static final RevisionFilter NONE = new RevisionFilter(0, 0, 0, 0);
 
     boolean letsThrough(KeyValue pair) {

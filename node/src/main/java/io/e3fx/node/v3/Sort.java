@@ -3,14 +3,9 @@ package io.e3fx.node.v3;
 import java.util.Comparator;
 import java.util.List;
 
-/**
- * The order in which pairs come.
- *
- * @param target what they are sorted by
- * @param order which way
- */
+/** The sort order of range results. */
 public record Sort(Target target, Order order) {
-    /** By key, as the store has them. */
+    /** The store's natural order, by key. */
     public static final Sort NONE = new Sort(Target.KEY, Order.NONE);
 
     /** etcd's sort targets. */
@@ -31,7 +26,7 @@ public record Sort(Target target, Order order) {
         DESCEND
     }
 
-    /** {@code pairs}, which come in the order of keys, in this order. */
+    /** Sorts {@code pairs}, which must be in key order. */
     List<KeyValue> sorted(List<KeyValue> pairs) {
         if (target == Target.KEY) {
             return order == Order.DESCEND ? pairs.reversed() : pairs;

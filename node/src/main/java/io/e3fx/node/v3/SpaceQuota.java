@@ -6,16 +6,14 @@ import org.pcollections.TreePMap;
 import org.pcollections.TreePSet;
 
 /**
- * The bounds of the store's growth. Immutable.
+ * The active alarms and the members' quotas. Immutable.
  *
- * @param alarms the armed alarms
- * @param quotas how many bytes a member lets the store take ({@code --quota-backend-bytes}), by its ID; only of members that
- *     have such a bound
+ * @param quotas {@code --quota-backend-bytes} by member ID, for the members that set it
  */
 public record SpaceQuota(TreePSet<Alarm> alarms, TreePMap<Long, Long> quotas) {
     public static final SpaceQuota FREE = new SpaceQuota(TreePSet.empty(), TreePMap.empty());
 
-    /** This room with one alarm more. */
+    /** Returns a copy with the alarm raised. */
     public SpaceQuota armed(Alarm alarm) {
         return new SpaceQuota(alarms.plus(alarm), quotas);
     }
@@ -32,17 +30,17 @@ public record SpaceQuota(TreePSet<Alarm> alarms, TreePMap<Long, Long> quotas) {
         return new SpaceQuota(alarms.minusAll(some), quotas);
     }
 
-    /** This room with another quota of a member, 0 for none. */
+    /** Returns a copy with a member's quota changed; 0 removes the quota. */
     public SpaceQuota withQuota(long member, long bytes) {
         return new SpaceQuota(alarms, bytes == 0 ? quotas.minus(member) : quotas.plus(member, bytes));
     }
 
-    /** How many bytes a member lets the store take; 0 when it has set no bound. */
+    /** Returns a member's quota in bytes, or 0 if it has none. */
     public long quota(long member) {
         return quotas.getOrDefault(member, 0L);
     }
 
-    /** Why a request cannot be carried out while an alarm is armed, if so. */
+    /** Returns the error if an active alarm blocks the request. */
     Optional<V3Refusal> refusal(V3Request<?> request) {
         if (alarms.isEmpty()
                 || request instanceof V3Request.OfRoom<?>

@@ -2,56 +2,51 @@ package io.e3fx.node.v3;
 
 import java.util.Optional;
 
-/** A change of users, roles or the switch, in etcd's words. The outcome is a {@link V3Response.Done}. */
+/** A request to change users or roles, or to enable or disable auth. The outcome is a {@link V3Response.Done}. */
 public sealed interface V3AuthChange {
-    /** From now on users need rights. */
     record Enable() implements V3AuthChange {}
 
-    /** From now on everybody may do everything. */
     record Disable() implements V3AuthChange {}
 
-    /** Makes a user; without a password only a certificate can name it. */
+    /** Creates a user. A user without a password can authenticate only by certificate. */
     record AddUser(String name, Optional<V3PasswordHash> password) implements V3AuthChange {}
 
-    /** Removes a user. */
     record DeleteUser(String name) implements V3AuthChange {}
 
-    /** Gives a user another password; one without a password stays so. */
+    /** Changes a user's password. A user created without a password does not get one. */
     record ChangePassword(String user, V3PasswordHash password) implements V3AuthChange {}
 
-    /** Gives a user a role. */
     record GrantRole(String user, String role) implements V3AuthChange {}
 
-    /** Takes a role from a user. */
     record RevokeRole(String user, String role) implements V3AuthChange {}
 
-    /** Makes a role without permissions. */
+    /** Creates a role with no permissions. */
     record AddRole(String name) implements V3AuthChange {}
 
-    /** Removes a role, from its users too. */
+    /** Deletes a role and revokes it from all users. */
     record DeleteRole(String name) implements V3AuthChange {}
 
-    /** Gives a role a permission, in place of another one for the same range. */
+    /** Grants a permission, replacing any that the role has for the same range. */
     record GrantPermission(String role, V3Permission permission) implements V3AuthChange {}
 
-    /** Takes from a role the permission for this very range. */
+    /** Revokes a role's permission for exactly this range. */
     record RevokePermission(String role, KeyRange keys) implements V3AuthChange {}
 
     /**
-     * Makes a token for a user known. It changes no data: members keep tokens in memory.
+     * Distributes a user's token to all members, which hold it in memory. Does not change the stored data.
      *
-     * @param password the password that the caller has shown
-     * @param token random, picked by the proposing member
+     * @param password the hash against which the caller's password was verified
+     * @param token generated randomly by the proposing member
      */
     record Login(String user, V3PasswordHash password, String token) implements V3AuthChange {
-        /** Leaves the token out, which no log may show. */
+        /** Omits the token, which must not be logged. */
         @Override
         public String toString() {
             return "Login[user=" + user + "]";
         }
     }
 
-    /** About how many bytes it takes. */
+    /** Returns the approximate payload size. */
     default int bytes() {
         return switch (this) {
             case Enable _, Disable _ -> 0;

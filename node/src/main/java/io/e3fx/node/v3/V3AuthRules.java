@@ -6,7 +6,7 @@ import java.util.function.Function;
 import org.pcollections.TreePMap;
 import org.pcollections.TreePSet;
 
-/** Carries out or refuses each change of users and roles, in etcd's order of checks. */
+/** Validates and applies auth changes, with the checks in etcd's order. */
 final class V3AuthRules {
     private V3AuthRules() {}
 
@@ -35,7 +35,7 @@ final class V3AuthRules {
         };
     }
 
-    /** No change for the revision: tokens do not get old by it. */
+    /** Does not increment the auth revision, so tokens stay valid. */
     private static Transition enable(AuthStore auth) {
         Optional<V3User> root = auth.user(V3User.ROOT);
         if (auth.isEnabled()) {
@@ -100,7 +100,7 @@ final class V3AuthRules {
                 : ofRole(auth, name, _ -> done(auth.withoutRole(name)));
     }
 
-    /** The password was checked before, against what the member knew then. */
+    /** The proposing member has verified the password; this checks that it has not changed since. */
     private static Transition login(AuthStore auth, String name, V3PasswordHash password) {
         if (!auth.isEnabled()) {
             return refused(auth, V3Refusal.AUTH_NOT_ENABLED);

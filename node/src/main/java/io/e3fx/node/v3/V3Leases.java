@@ -4,27 +4,26 @@ import org.pcollections.TreePMap;
 import org.pcollections.TreePSet;
 
 /**
- * All leases, and their keys. Immutable.
+ * All leases and their attached keys. Immutable.
  *
- * @param byId the leases by their IDs
- * @param starts how often the time of one or of all has begun
- * @param restart the number of the newest start of all
+ * @param starts a sequence number, incremented by each grant and each restart of all timers
+ * @param restart the sequence number of the last restart
  */
 public record V3Leases(TreePMap<Long, V3Lease> byId, long starts, long restart) {
     public static final V3Leases NONE = new V3Leases(TreePMap.empty(), 0, 0);
 
     /**
-     * The time of a lease from one start to its end.
+     * Identifies one run of a lease's timer, which begins with a grant or a restart.
      *
-     * @param lease its ID
-     * @param start what {@link #start} says
+     * @param lease the lease ID
+     * @param start the sequence number of that grant or restart
      */
     public record Run(long lease, long start) {}
 
     /**
      * The remaining TTL of a lease.
      *
-     * @param run the time in which it was measured
+     * @param run the timer run in which it was measured
      * @param remainingSeconds 0 clears the checkpoint
      */
     public record Checkpoint(Run run, long remainingSeconds) {
@@ -35,37 +34,40 @@ public record V3Leases(TreePMap<Long, V3Lease> byId, long starts, long restart) 
         }
     }
 
-    /** The number of the newest start of a lease's time in the log: that of its grant or a later one of all leases. */
+    /** Returns the sequence number at which a lease's timer last started: its grant or a later restart. */
     public long start(V3Lease lease) {
         return Math.max(lease.grant(), restart);
     }
 
-    /** The memory that a lease takes; its keys count their own part. */
+    /** Bytes per lease; attached keys are counted separately. */
     private static final long LEASE_BYTES = 120;
 
     long bytes() {
         return byId.size() * LEASE_BYTES;
     }
 
-    /** These leases with a new one, without keys. */
+    /** Adds a lease with no keys. */
     public V3Leases granted(long id, long ttlSeconds) {
         long start = starts + 1;
         V3Lease lease = new V3Lease(id, ttlSeconds, start, 0, TreePSet.empty());
         return new V3Leases(byId.plus(id, lease), start, restart);
     }
 
-    /** These leases, the time of each of which begins anew. */
+    /** Restarts the timers of all leases. */
     V3Leases restarted() {
         return new V3Leases(byId, starts + 1, starts + 1);
     }
 
-    /** Whether the time of a lease is still the one that {@code run} means. */
+    /** Whether the lease exists and its timer has not been restarted since {@code run}. */
     boolean isCurrent(Run run) {
         V3Lease lease = byId.get(run.lease());
         return lease != null && start(lease) == run.start();
     }
 
-    /** These leases with a checkpoint. That of an earlier run is ignored, because a later leader may have renewed the lease. */
+    /**
+     * Records a checkpoint. A checkpoint from an earlier run is ignored, because a later leader may have renewed the
+     * lease.
+     */
     V3Leases with(Checkpoint checkpoint) {
         V3Lease lease = byId.get(checkpoint.run().lease());
         if (lease == null || (checkpoint.remainingSeconds() > 0 && !isCurrent(checkpoint.run()))) {
@@ -80,12 +82,12 @@ public record V3Leases(TreePMap<Long, V3Lease> byId, long starts, long restart) 
         return new V3Leases(byId.minus(id), starts, restart);
     }
 
-    /** True for the ID of a lease that there is, and for that of none. */
+    /** Whether {@code id} is an existing lease or 0 (no lease). */
     boolean canHold(long id) {
         return id == V3Lease.NONE || byId.containsKey(id);
     }
 
-    /** These leases with {@code key} on {@code next} instead of {@code last}; either may be none. */
+    /** Moves {@code key} from lease {@code last} to lease {@code next}; either may be 0. */
     V3Leases moved(ByteString key, long last, long next) {
         return last == next ? this : detached(key, last).attached(key, next);
     }

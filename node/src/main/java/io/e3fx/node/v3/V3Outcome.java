@@ -1,14 +1,13 @@
 package io.e3fx.node.v3;
 
 /**
- * The outcome of a {@link V3Request}, the same on every member.
+ * The outcome of a {@link V3Request}, which is the same on every member.
  *
- * @param <R> the answer to it
+ * @param <R> the response type
  */
 public sealed interface V3Outcome<R extends V3Response> {
-    /** The request was carried out. */
     record Answered<R extends V3Response>(R response) implements V3Outcome<R> {}
 
-    /** Nothing has changed: expected, rendered, never thrown. */
+    /** The request was rejected. This is a normal result that is sent to the client, never thrown. */
     record Refused<R extends V3Response>(V3Refusal refusal) implements V3Outcome<R> {}
 }

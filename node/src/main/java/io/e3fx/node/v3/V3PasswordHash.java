@@ -3,17 +3,17 @@ package io.e3fx.node.v3;
 import java.util.regex.Pattern;
 
 /**
- * A password as the cluster knows it: hashed by bcrypt with a salt of its own, so no two are equal. Immutable.
+ * A bcrypt password hash. Each has its own salt, so no two are equal. Immutable.
  *
- * @param text 60 characters such as {@code $2a$10$}, 22 of salt and 31 of hash
+ * @param text 60 characters: a prefix such as {@code $2a$10$}, 22 of salt and 31 of hash
  */
 public record V3PasswordHash(String text) {
     private static final Pattern FORM = Pattern.compile("\\$2[aby]\\$\\d\\d\\$[./A-Za-z0-9]{53}");
 
     /**
-     * Checks the form.
+     * Validates the format.
      *
-     * @throws IllegalArgumentException when this is no hash of bcrypt; the message does not repeat it
+     * @throws IllegalArgumentException if the text is not a bcrypt hash; the message omits the text
      */
     public V3PasswordHash {
         if (!isValid(text)) {
@@ -26,7 +26,7 @@ public record V3PasswordHash(String text) {
         return FORM.matcher(text).matches();
     }
 
-    /** Leaves the hash out, which no log may show. */
+    /** Omits the hash, which must not be logged. */
     @Override
     public String toString() {
         return "PasswordHash[]";

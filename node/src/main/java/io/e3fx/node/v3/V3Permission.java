@@ -1,13 +1,7 @@
 package io.e3fx.node.v3;
 
-/**
- * A permission of a role.
- *
- * @param type reading, writing or both
- * @param keys the keys
- */
+/** A role's permission on a key range. */
 public record V3Permission(Type type, KeyRange keys) {
-    /** etcd's kinds of permissions. */
     public enum Type {
         READ,
         WRITE,

@@ -1,6 +1,6 @@
 package io.e3fx.node.v3;
 
-/** Why a request is not carried out. Clients know the refusals by their texts. */
+/** The reasons for rejecting a v3 request. Clients identify these errors by their messages. */
 public enum V3Refusal {
     KEY_NOT_PROVIDED("key is not provided"),
     KEY_NOT_FOUND("key not found"),
@@ -22,7 +22,7 @@ public enum V3Refusal {
     AUTH_NOT_ENABLED("authentication is not enabled"),
     AUTH_FAILED("authentication failed, invalid user ID or password"),
 
-    /** Only this text of etcd begins in another way. */
+    /** The only one of these etcd messages without the "etcdserver" prefix. */
     NO_PASSWORD_USER("auth", "authentication failed, password was given for no password user"),
     INVALID_AUTH_MANAGEMENT("invalid auth management"),
     ROOT_USER_MISSING("root user does not exist"),
@@ -47,7 +47,7 @@ public enum V3Refusal {
         this.text = source + ": " + text;
     }
 
-    /** The text, in etcd's words. */
+    /** Returns etcd's error message. */
     public String text() {
         return text;
     }

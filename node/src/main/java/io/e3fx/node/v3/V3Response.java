@@ -3,31 +3,31 @@ package io.e3fx.node.v3;
 import java.util.List;
 import java.util.Optional;
 
-/** The answer to a {@link V3Request} that was not refused. */
+/** The response to a successful {@link V3Request}. */
 public sealed interface V3Response {
-    /** The revision for the header: the store's when the request was done, in a transaction the one of this operation. */
+    /** Returns the revision for the header: the store's revision after this request or transaction operation. */
     long revision();
 
     /**
-     * The pairs of a range.
+     * The result of a range request.
      *
      * @param kvs immutable; a {@link LazyList} if it is long
-     * @param more true when the limit kept some back
-     * @param count of all keys in the range, whatever filter and limit say
+     * @param more whether the limit truncated the result
+     * @param count the number of keys in the range, regardless of filter and limit
      */
     record Range(long revision, List<KeyValue> kvs, boolean more, long count) implements V3Response {}
 
-    /** The pair before is there when it was asked for and the key is not new. */
+    /** The result of a put; {@code prevKv} is present if it was requested and the key existed. */
     record Put(long revision, Optional<KeyValue> prevKv) implements V3Response {}
 
-    /** The deleted pairs come when they were asked for. */
+    /** The result of a delete; {@code prevKvs} is empty unless it was requested. */
     record DeleteRange(long revision, long deleted, List<KeyValue> prevKvs) implements V3Response {}
 
     /**
      * The result of a transaction.
      *
-     * @param succeeded true when all comparisons held
-     * @param responses one for each operation that was carried out
+     * @param succeeded whether all comparisons held
+     * @param responses one per executed operation
      */
     record Txn(long revision, boolean succeeded, List<V3Response> responses) implements V3Response {
         public Txn {
@@ -42,6 +42,6 @@ public sealed interface V3Response {
         }
     }
 
-    /** There is nothing to tell but the revision. */
+    /** A response that has only a revision. */
     record Done(long revision) implements V3Response {}
 }

@@ -3,13 +3,12 @@ package io.e3fx.node.v3;
 import org.pcollections.TreePMap;
 
 /**
- * A role. Immutable.
+ * A v3 role. Immutable.
  *
- * @param name its name
- * @param permissions what it may do, by the very ranges that were granted
+ * @param permissions keyed by the exact ranges that were granted
  */
 public record V3Role(String name, TreePMap<KeyRange, V3Permission.Type> permissions) {
-    /** May do everything, whether or not there is a role of this name. */
+    /** The role with full access, whether or not it has been created. */
     public static final String ROOT = "root";
 
     V3Role with(V3Permission permission) {

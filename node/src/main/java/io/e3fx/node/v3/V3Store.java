@@ -7,21 +7,17 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The store of the v3 API. Each request gives the next value or a refusal. The revision rises by one with each request
- * that changes a key, however many. Immutable.
- *
- * @param keyspace the keys, their past and the log of changes
- * @param leases the leases
- * @param spaceQuota what keeps it from growing
+ * The immutable v3 store. Each request returns a new store or an error. The revision increases by one for each request
+ * that changes any keys.
  */
 public record V3Store(Keyspace keyspace, V3Leases leases, SpaceQuota spaceQuota) {
     /** A new store, at revision 1. */
     public static final V3Store EMPTY = new V3Store(Keyspace.EMPTY, V3Leases.NONE, SpaceQuota.FREE);
 
     /**
-     * A store as a snapshot holds it: which keys hang on a lease follows from the keys.
+     * Restores a store from a snapshot, reattaching the keys to their leases.
      *
-     * @param leases without their keys
+     * @param leases without attached keys
      */
     public static V3Store restored(Keyspace keyspace, V3Leases leases, SpaceQuota spaceQuota) {
         V3Leases filled = leases;
@@ -34,19 +30,17 @@ public record V3Store(Keyspace keyspace, V3Leases leases, SpaceQuota spaceQuota)
     /**
      * The result of a request.
      *
-     * @param <R> the answer to it
-     * @param next the store from now on. When its revision is a new one, {@code next.events(next.revision(), …)} are the
+     * @param next the resulting store; if its revision is new, {@code next.events(next.revision(), …)} returns the
      *     changes
-     * @param outcome the answer to the caller
+     * @param outcome the response for the caller
      */
     public record Transition<R extends V3Response>(V3Store next, V3Outcome<R> outcome) {}
 
-    /** The current revision: that of the newest change. */
     public long revision() {
         return keyspace.revision();
     }
 
-    /** How much of a member's memory it takes, the same on every member; 0 when it is empty. */
+    /** Returns the estimated memory use, which is the same on every member; 0 for an empty store. */
     public long bytes() {
         return keyspace.bytes() + leases.bytes();
     }
@@ -55,16 +49,16 @@ public record V3Store(Keyspace keyspace, V3Leases leases, SpaceQuota spaceQuota)
         return new V3Store(nextKeyspace, nextLeases, spaceQuota);
     }
 
-    /** Does what is asked, or refuses it and leaves the store as it is. */
-    @SuppressWarnings("unchecked") // Each case below answers as its request says.
+    /** Applies a request. A rejected request leaves the store unchanged. */
+    @SuppressWarnings("unchecked") // Each case returns its request's response type.
     public <R extends V3Response> Transition<R> apply(V3Request<R> request) {
         return (Transition<R>) transition(request);
     }
 
     /**
-     * Refuses a request for which there is no room.
+     * Rejects a request for lack of space and raises the NOSPACE alarm.
      *
-     * @param member the ID of the member that has none
+     * @param member the ID of the member whose limit was reached
      */
     public <R extends V3Response> Transition<R> full(long member) {
         Alarm alarm = new Alarm(member, Alarm.Kind.NOSPACE);
@@ -176,14 +170,13 @@ public record V3Store(Keyspace keyspace, V3Leases leases, SpaceQuota spaceQuota)
         return new Transition<>(this, new Refused<>(refusal));
     }
 
-    /** Reads a range. */
     public V3Outcome<V3Response.Range> range(V3Request.Range request) {
         return refusal(request.revision())
                 .<V3Outcome<V3Response.Range>>map(Refused::new)
                 .orElseGet(() -> new Answered<>(read(request)));
     }
 
-    /** Why {@code atRevision} cannot be read, if so. */
+    /** Returns the error if {@code atRevision} is compacted or in the future. */
     public Optional<V3Refusal> refusal(long atRevision) {
         if (atRevision > revision()) {
             return Optional.of(V3Refusal.FUTURE_REVISION);
@@ -219,7 +212,9 @@ public record V3Store(Keyspace keyspace, V3Leases leases, SpaceQuota spaceQuota)
         return request.options().contains(Option.KEYS_ONLY) ? kvs.map(KeyValue::withoutValue) : kvs;
     }
 
-    /** The pairs to be sorted: without an order and a filter only as many as the limit, and one more. */
+    /**
+     * Returns the key-values to sort. With no sort order and no filter, only the first {@code limit + 1} are needed.
+     */
     private static List<KeyValue> candidates(V3Request.Range request, List<KeyValue> inRange) {
         if (!request.filter().equals(RevisionFilter.NONE)) {
             return inRange.stream().filter(request.filter()::letsThrough).toList();
@@ -239,10 +234,10 @@ public record V3Store(Keyspace keyspace, V3Leases leases, SpaceQuota spaceQuota)
     }
 
     /**
-     * Frees the memory of compacted versions, in short steps. It changes nothing that can be read, but it is a part of the
-     * state: all members must do it at the same entries of the log.
+     * Frees the memory of compacted versions incrementally. Reads are unaffected, but the progress is replicated state,
+     * so all members must sweep at the same log entries.
      *
-     * @param changes how many old changes to look at
+     * @param changes the maximum number of old changes to process
      */
     public V3Store swept(int changes) {
         return keyspace.isSweepLeft() ? with(keyspace.swept(changes), leases) : this;

@@ -4,14 +4,13 @@ import java.util.Optional;
 import org.pcollections.TreePSet;
 
 /**
- * A user. Immutable.
+ * A v3 user. Immutable.
  *
- * @param name not empty
- * @param password empty for a user that only a certificate can name
- * @param roles names of roles
+ * @param name non-empty
+ * @param password empty for a user that authenticates only by certificate
  */
 public record V3User(String name, Optional<V3PasswordHash> password, TreePSet<String> roles) {
-    /** The user that authentication needs to be enabled. */
+    /** The user that must exist before auth can be enabled. */
     static final String ROOT = "root";
 
     public boolean isRoot() {

@@ -29,7 +29,7 @@ final class Writes {
             case V3Request.Put put -> writes.puts.add(put.key());
             case V3Request.DeleteRange delete -> writes.deletes.add(delete.keys());
             case V3Request.Txn txn -> {
-                // Only one of the two lists is carried out, so they may write the same keys.
+                // Only one branch is executed, so both may write the same keys.
                 writes.add(of(txn.success()));
                 writes.add(of(txn.failure()));
             }

@@ -11,7 +11,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Keeps docs/configuration.md true. */
+/** Checks that docs/configuration.md matches the flags. */
 class ConfigurationPageTest {
     private static final Path PAGE = Path.of("../docs/configuration.md");
 

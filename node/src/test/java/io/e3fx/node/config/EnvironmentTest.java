@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Texts and statuses are those of etcd 3.4.23; docs/etcd.md lists the differences. */
+/** Messages and exit statuses match etcd 3.4.23; docs/etcd.md lists the differences. */
 class EnvironmentTest {
 
     @Test

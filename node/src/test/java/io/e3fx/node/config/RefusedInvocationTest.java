@@ -10,7 +10,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Texts and statuses are those of etcd 3.4.23, but for what is not supported here; words are separated by blanks. */
+/** Messages and exit statuses match etcd 3.4.23, except for unsupported features. Arguments are separated by spaces. */
 class RefusedInvocationTest {
 
     @ParameterizedTest

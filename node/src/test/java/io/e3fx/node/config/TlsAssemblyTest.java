@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Texts, statuses and what counts when are those of etcd 3.4.23. */
+/** Messages, exit statuses and flag precedence match etcd 3.4.23. */
 class TlsAssemblyTest {
     private static final List<String> HTTPS = List.of(
             "--listen-client-urls=http://127.0.0.1:1,https://127.0.0.1:2", "--advertise-client-urls=https://h:2");

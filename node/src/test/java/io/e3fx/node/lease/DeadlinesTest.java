@@ -137,7 +137,7 @@ class DeadlinesTest {
         deadlines.follow(store.leases());
     }
 
-    /** As it does for a process that looks at the clock all the while. */
+    /** Advances the clock in small steps, so that the time does not count as a process pause. */
     private void pass(Duration time) {
         long end = nanos + time.toNanos();
         while (end - nanos > 0) {

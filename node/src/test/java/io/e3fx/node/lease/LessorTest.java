@@ -193,7 +193,7 @@ class LessorTest {
 
     private record Waiting(Runnable land, Runnable fail) {}
 
-    /** Keeps what is proposed until the test says what becomes of it. */
+    /** Holds each proposal until the test applies or fails it. */
     private static final class Slow implements Consensus {
         private static final Membership ONE =
                 Membership.founding(Map.of("a", List.of(new MemberUrl("http://h:1"))), "t");
@@ -238,12 +238,12 @@ class LessorTest {
     private static final class Deaf implements StateListener {
         @Override
         public void changed(Applied applied, Changes changes) {
-            // Leases need nothing but the state.
+            // These tests only read the state.
         }
 
         @Override
         public void replaced(Applied applied) {
-            // Likewise.
+            // These tests only read the state.
         }
     }
 }

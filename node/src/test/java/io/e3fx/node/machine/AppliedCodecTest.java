@@ -71,7 +71,7 @@ class AppliedCodecTest {
             oneWay = oneWay.apply(batchOf(i)).next();
             otherWay = otherWay.apply(batchOf(2 - i)).next();
         }
-        // The two have the same hash code, so a set keeps them in the order in which they came.
+        // These IDs have the same hash code, so their order in a set depends on insertion order.
         MemberId low = new MemberId(1);
         MemberId high = new MemberId(1L << Integer.SIZE);
         Membership some = removing(THREE, low, high);
@@ -235,7 +235,7 @@ class AppliedCodecTest {
         assertThat(restored.v2().store().due()).containsExactly(new ExpiringKey(NOW.plusSeconds(5), deep));
     }
 
-    /** Small, with one of everything that a snapshot can hold. */
+    /** Returns a small state with one of everything that a snapshot can contain. */
     private static State everyPart() {
         KeyPath directory = KeyPath.of("/d");
         List<Command<?>> commands = List.of(

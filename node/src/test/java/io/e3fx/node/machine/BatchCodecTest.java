@@ -178,7 +178,7 @@ class BatchCodecTest {
         assertCorrupt(HexFormat.ofDelimiter(" ").parseHex(hex), message);
     }
 
-    /** A length is only believed as far as there are bytes. */
+    /** A declared length must not cause allocation beyond the available bytes. */
     @ParameterizedTest
     @ValueSource(
             strings = {

@@ -34,7 +34,7 @@ class ClusterInfoCodecTest {
         assertRefused(Arrays.copyOf(whole, whole.length + 1));
     }
 
-    /** Its last part, a count of none here, came with version 2. */
+    /** Version 2 added the last field, which is a zero count here. */
     @Test
     void theFormBeforeMeetingsIsRead() {
         ClusterInfo sample = sample();

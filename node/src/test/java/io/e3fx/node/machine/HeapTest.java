@@ -54,7 +54,7 @@ class HeapTest {
         State state = State.founding(THREE).apply(set("/a", "v".repeat(1000))).next();
         byte[] snapshot = snapshot(state);
         long needed = 2 * state.v2().store().bytes() + 4;
-        // The damage behind the count shows which check comes first.
+        // Corrupting a byte after the size field shows which check runs first.
         snapshot[snapshot.length - 1] ^= 1;
 
         assertThatThrownBy(() -> read(snapshot, needed - 8)).isInstanceOf(NoRoomException.class);

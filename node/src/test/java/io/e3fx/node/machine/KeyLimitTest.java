@@ -100,7 +100,7 @@ class KeyLimitTest {
         assertThat(shorter.v2().store().bytes()).isLessThan(full.v2().store().bytes());
         assertThat(deleted.v2().store().bytes()).isEqualTo(EMPTY_BYTES);
         assertThat(same.v2().store().bytes()).isEqualTo(full.v2().store().bytes());
-        // What was deleted is free at once, whatever the history keeps.
+        // Deleted keys free their space immediately, even if the history retains them.
         assertThat(done(deleted, set("/b", VALUE)).v2().store().bytes())
                 .isEqualTo(full.v2().store().bytes());
     }
@@ -217,7 +217,7 @@ class KeyLimitTest {
         return state.apply(new Command.ChangeAuth(change, NOW)).next();
     }
 
-    /** One key of one letter, and no room for another. */
+    /** Returns a state with a single one-letter key and no space for another. */
     private static State full() {
         return done(with(EMPTY_BYTES + ENTRY, State.founding(THREE)), set("/a", VALUE));
     }

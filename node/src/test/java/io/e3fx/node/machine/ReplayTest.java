@@ -15,7 +15,7 @@ import java.util.Random;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Members that come to a state by different ways have the same state, to the byte. */
+/** Checks that members reach byte-identical states, whether by replay or from snapshots. */
 class ReplayTest {
     private static final int BATCHES = 250;
 
@@ -72,7 +72,7 @@ class ReplayTest {
         assertThat(snapshot(often)).containsExactly(snapshot(once));
     }
 
-    /** Long enough for the history of events to lose its beginning and for the keys to fill what they may take. */
+    /** Long enough to truncate the event history and to reach the key limit. */
     @ParameterizedTest
     @ValueSource(longs = 8)
     void longHistoryIsCutAlike(long seed) {

@@ -35,7 +35,7 @@ final class Samples {
 
     private static final List<String> NAMES = List.of("a", "b", "_h", "\u00e9");
 
-    /** Too small for all that the random commands would make; for their events; for nothing. */
+    /** Too small for the random keys, too small for their events, and large enough for both. */
     private static final List<Integer> CAPACITIES = List.of(12_000, 100_000, 1 << 24);
 
     private Samples() {}

@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** A batch is applied once, however often it stands in the log. */
+/** Checks that a batch is applied once, however often it appears in the log. */
 class StateBatchTest {
     private static final MemberId ORIGIN = member(THREE, 0);
 

@@ -32,7 +32,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** Single commands; {@link StateBatchTest} has those in batches. */
+/** Tests single commands; see {@link StateBatchTest} for batches. */
 class StateTest {
     @Test
     void foundingTakesOneIndexForEachMember() {

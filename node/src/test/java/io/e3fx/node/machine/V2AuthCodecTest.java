@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The form of users, roles and their changes; {@link ReplayTest} has them among all else. */
+/** Tests the encoding of v2 users, roles and auth changes; {@link ReplayTest} covers them as part of the full state. */
 class V2AuthCodecTest {
     private static final String HASH = "3c" + hex(hash(1).text());
     private static final String ABSENT = "06" + hex("ABSENT") + "00";

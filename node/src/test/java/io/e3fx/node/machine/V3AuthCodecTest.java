@@ -27,7 +27,7 @@ class V3AuthCodecTest {
     private static final V3PasswordHash PASSWORD = new V3PasswordHash("$2a$10$" + "0".repeat(53));
     private static final KeyRange KEYS = new KeyRange(ByteString.of("a"), ByteString.of("b"));
 
-    /** They make a state that has everything but the first and the last ones. */
+    /** Every kind of auth command, in an order in which they can be applied. */
     private static final List<V3AuthChange> COMMANDS = List.of(
             new V3AuthChange.AddUser("root", Optional.of(PASSWORD)),
             new V3AuthChange.AddUser("u", Optional.empty()),

@@ -24,7 +24,7 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** The room that both APIs share. */
+/** Tests the capacity shared by v2 and v3. */
 class V3LimitTest {
     private static final int PAIR = 1000;
 

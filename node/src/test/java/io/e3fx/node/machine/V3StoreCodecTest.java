@@ -60,7 +60,7 @@ class V3StoreCodecTest {
         assertThat(read(written(V3Store.EMPTY))).isEqualTo(V3Store.EMPTY);
     }
 
-    /** The tree of a restored store has another shape than the one that has grown. */
+    /** A restored store's tree has a different shape from one built incrementally. */
     @ParameterizedTest
     @ValueSource(longs = {1, 2})
     void storeThatIsRestoredAgainAndAgainGoesOnAlikeToTheByte(long seed) throws IOException {

@@ -189,7 +189,7 @@ final class PeerLinkTest {
         }
     }
 
-    /** A member that is away for long is tried as often as one that has just gone. */
+    /** The retry interval does not grow with the length of the outage. */
     @Test
     void callsFailWhileTheOtherIsAwayAndWorkSoonAfterItIsBack() throws Exception {
         link = network.link(MEMBER);
@@ -276,7 +276,7 @@ final class PeerLinkTest {
         }
     }
 
-    /** An attempt that met the end of the port before may still fail its calls. */
+    /** Retries, because a connection attempt made while the port was closed may still fail calls. */
     private void awaitEchoes() throws Exception {
         long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(10);
         while (true) {

@@ -11,13 +11,13 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Takes batches; the test says when it answers and when a batch has been applied. */
+/** A fake leader; the test controls when it responds and when a batch is applied. */
 final class FakeLeader implements GroupCommit.Sender {
     private static final int PATIENCE_SECONDS = 30;
 
     final BlockingQueue<Sent> sent = new LinkedBlockingQueue<>();
 
-    /** The answer to all that is sent from now on; null for none. */
+    /** The failure for all later sends; null for none. */
     volatile @Nullable Exception failure;
 
     volatile boolean throwOnce;
@@ -27,7 +27,7 @@ final class FakeLeader implements GroupCommit.Sender {
         this.applied = new Applied(state, 0, 0);
     }
 
-    /** A batch on its way, and the answer to come. */
+    /** An in-flight batch and its pending response. */
     record Sent(Batch batch, CompletableFuture<Void> answer) {}
 
     @Override
@@ -59,13 +59,13 @@ final class FakeLeader implements GroupCommit.Sender {
         return next;
     }
 
-    /** Applies the batch without telling the sender. */
+    /** Applies the batch without notifying the sender. */
     Applied take(Batch batch) {
         applied = new Applied(applied.state().apply(batch).next(), applied.raftIndex() + 1, 1);
         return applied;
     }
 
-    /** Applies the batch and tells the sender. */
+    /** Applies the batch and notifies the sender. */
     Applied land(GroupCommit commits, Sent landing) {
         List<?> outcomes = applied.state().apply(landing.batch).outcomes();
         Applied now = take(landing.batch);

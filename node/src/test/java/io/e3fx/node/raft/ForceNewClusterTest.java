@@ -53,7 +53,7 @@ class ForceNewClusterTest {
                 assertThat(lookup(cluster, added, "/k" + i)).isInstanceOf(Lookup.Found.class);
             }
 
-            // A start without the flag enables it again.
+            // Starting once without the flag re-arms it.
             cluster.stopAll();
             cluster.forced.clear();
             cluster.start(survivor);
@@ -65,7 +65,7 @@ class ForceNewClusterTest {
         }
     }
 
-    /** The old cluster is in a later term, and is led by a member of which the survivor has never heard. */
+    /** The old cluster is in a later term, and its leader is unknown to the survivor. */
     @Test
     void theOldClusterCannotDisturbTheNewOne() throws Exception {
         try (RaftCluster cluster = running(folder, 3, NO_SNAPSHOTS)) {

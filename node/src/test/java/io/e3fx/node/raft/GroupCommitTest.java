@@ -365,7 +365,7 @@ class GroupCommitTest {
         assertRefused(commits.propose(set("a")), "etcdserver: server stopped");
     }
 
-    /** How many commands are in each batch when commands of these sizes wait. */
+    /** Returns the number of commands per batch when commands of these sizes are queued. */
     private List<Integer> sizesOfBatches(int... sizes) throws InterruptedException {
         GroupCommit commits = patient();
         var _ = commits.propose(set("first"));
@@ -414,7 +414,7 @@ class GroupCommitTest {
                 new KeyCommand.Set(KeyPath.of("/" + name), new Content.Value(Bytes.of("")), Expiry.NEVER), NOW);
     }
 
-    /** Its key and value have this many bytes. */
+    /** Returns a command whose key and value total {@code bytes}. */
     private static Command<KeyOutcome> sized(int bytes) {
         return new Command.OfKey(
                 new KeyCommand.Set(KeyPath.of("/k"), new Content.Value(Bytes.of("v".repeat(bytes - 2))), Expiry.NEVER),

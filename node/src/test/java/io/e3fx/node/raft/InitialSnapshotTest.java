@@ -60,7 +60,7 @@ class InitialSnapshotTest {
             awaitSameSnapshots(cluster);
 
             cluster.stopAll();
-            Files.delete(saved); // Nobody needs it any more.
+            Files.delete(saved); // The file is no longer needed.
             for (MemberId id : cluster.ids()) {
                 cluster.start(id);
             }
@@ -99,7 +99,7 @@ class InitialSnapshotTest {
         assertThatThrownBy(cluster::startAll).isInstanceOf(IOException.class).hasMessageContaining(why);
     }
 
-    /** A cluster with keys of both APIs, and an alarm of a member that the next one does not have. */
+    /** Saves a cluster with v2 and v3 keys, and an alarm for a member that the new cluster lacks. */
     private State save(Path target) throws Exception {
         try (RaftCluster cluster = new RaftCluster(folder.resolve("old"), 1, NO_SNAPSHOTS)) {
             cluster.startAll();
@@ -143,7 +143,7 @@ class InitialSnapshotTest {
         }
     }
 
-    /** The members still note each other's requests for some moments. */
+    /** Polls, because the members may still be applying each other's proposals. */
     private static void awaitSameSnapshots(RaftCluster cluster) {
         RaftCluster.await(
                 "the snapshots of all members are the same",

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Injected faults between real peer ports: what the consensus makes of them, and that all is well afterwards. */
+/** Injects faults between real peer ports, and checks how the cluster reacts and recovers. */
 @Timeout(value = 2, unit = TimeUnit.MINUTES)
 final class InjectedFaultsTest {
     private static final Set<Direction> BOTH = EnumSet.allOf(Direction.class);
@@ -128,7 +128,7 @@ final class InjectedFaultsTest {
         assertThat(cluster.member(leader).leadership().role()).isEqualTo(Leadership.Role.LEADER);
     }
 
-    /** Else what the leader sends would queue up: heartbeats come more often than every 100 ms. */
+    /** Otherwise messages would queue up, because heartbeats are less than 100 ms apart. */
     @Test
     void delaysDoNotAddUp() throws Exception {
         cluster.close();
@@ -141,7 +141,7 @@ final class InjectedFaultsTest {
 
         for (int i = 1; i <= 10; i++) {
             long index = cluster.set(follower, "/n", "" + i).applied().raftIndex();
-            // A batch that takes too long is handed over once more, and is in the log twice then.
+            // A slow batch is resent, and then appears in the log twice.
             assertThat(index).isEqualTo(before + i);
         }
     }

@@ -74,7 +74,7 @@ class LeaderProofTest {
         assertUncertain(proof);
     }
 
-    /** Its votes may have been in another directory. */
+    /** The member may have voted from a different data directory. */
     @Test
     void anotherDataDirectoryUnderTheSameNameProvesNothing() {
         CompletableFuture<Void> proof = confirm();
@@ -85,7 +85,7 @@ class LeaderProofTest {
         assertUncertain(proof);
     }
 
-    /** As when an address leads to the wrong one. */
+    /** This happens when an address points to the wrong member. */
     @Test
     void oneThatAnswersForAnotherIsNotCounted() {
         voters = leading(Set.of(A, B, C, D, E), Set.of());

@@ -28,7 +28,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Reads with a quorum through all members, while one leader after the other is cut off, ends, or hands over, and comes back. */
+/**
+ * Runs linearizable reads on all members while successive leaders are partitioned, stopped or replaced by a transfer,
+ * and then rejoin.
+ */
 @Timeout(value = 2, unit = TimeUnit.MINUTES)
 final class LinearizableReadsTest {
     private static final int UNDER_WAY = 500;
@@ -38,7 +41,7 @@ final class LinearizableReadsTest {
 
     private RaftCluster cluster;
 
-    /** The latest Raft index that anybody was answered with. */
+    /** The highest Raft index returned in any response. */
     private final AtomicLong answered = new AtomicLong();
 
     private final Map<MemberId, AtomicLong> reads = new ConcurrentHashMap<>();
@@ -125,7 +128,7 @@ final class LinearizableReadsTest {
                 .allMatch(leader -> leader.isPresent() && !leader.get().equals(old));
     }
 
-    /** Begins one after the other, whatever becomes of those before. */
+    /** Keeps starting reads without waiting for earlier ones. */
     private void readThrough(MemberId id) {
         Semaphore room = new Semaphore(UNDER_WAY);
         while (!stopping) {
@@ -138,7 +141,7 @@ final class LinearizableReadsTest {
                     room.release();
                 });
             }
-            LockSupport.parkNanos(1_000_000); // The members need the processors.
+            LockSupport.parkNanos(1_000_000); // Leave CPU time for the members.
         }
         room.acquireUninterruptibly(UNDER_WAY);
     }
@@ -160,7 +163,7 @@ final class LinearizableReadsTest {
                 long index = cluster.set(id, "/a", "x").applied().raftIndex();
                 answered.accumulateAndGet(index, Math::max);
             } catch (Exception _) {
-                // Cut off or stopped: the next one.
+                // The member is partitioned or stopped; try again.
                 LockSupport.parkNanos(1_000_000);
             }
         }

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The measurements of the disk and of the traffic between members, with real members. */
+/** Tests disk and peer traffic metrics on real members. */
 @Timeout(value = 2, unit = TimeUnit.MINUTES)
 class MeasurementsTest {
     private static final long SNAPSHOT_ENTRIES = 20;

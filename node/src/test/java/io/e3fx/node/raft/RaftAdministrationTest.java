@@ -35,7 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 class RaftAdministrationTest {
     private static final long NO_SNAPSHOTS = 1_000_000;
 
-    /** So many under way at once that each batch has several. */
+    /** Enough concurrent writes to put several in each batch. */
     private static final int UNDER_WAY = 30;
 
     @TempDir
@@ -211,7 +211,7 @@ class RaftAdministrationTest {
         return cluster.member(asked).administration().makeLeader(next).get(30, TimeUnit.SECONDS);
     }
 
-    /** On a busy machine a transfer may not be done in time; then it must not have harmed. */
+    /** On a busy machine a transfer may time out, which must be harmless. */
     private static boolean isMadeLeader(RaftCluster cluster, MemberId asked, MemberId next) {
         try {
             assertThat(makeLeader(cluster, asked, next).leader()).contains(next);
@@ -248,7 +248,7 @@ class RaftAdministrationTest {
                 : 0;
     }
 
-    /** Writes through all members without a pause; each write must be done. */
+    /** Writes continuously through all members; every write must succeed. */
     private static final class Load implements AutoCloseable {
         private final RaftCluster cluster;
         private final Thread thread = Thread.ofPlatform().unstarted(this::run);

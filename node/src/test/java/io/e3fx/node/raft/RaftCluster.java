@@ -74,7 +74,7 @@ public final class RaftCluster implements AutoCloseable {
 
     private static final Duration PATIENCE = Duration.ofSeconds(30);
 
-    /** Small files of the log, so that a snapshot really takes the place of some. */
+    /** Uses small log segments, so that snapshots actually cause a purge. */
     private static final RaftLimits LIMITS = new RaftLimits(
             512,
             1 << 18,
@@ -104,33 +104,33 @@ public final class RaftCluster implements AutoCloseable {
     private final Map<MemberId, Long> starts = new HashMap<>();
     private final Map<MemberId, PeerTls> tls = new HashMap<>();
 
-    /** Where members listen, too. */
+    /** Additional listen URLs, by member. */
     public final Map<MemberId, MemberUrl> further = new HashMap<>();
 
     public final List<String> failures = new CopyOnWriteArrayList<>();
     final Set<MemberId> removed = ConcurrentHashMap.newKeySet();
 
-    /** Another data directory than a member had before. */
+    /** Overrides a member's data directory ID. */
     final Map<MemberId, DataId> data = new ConcurrentHashMap<>();
 
     final Map<MemberId, Integer> replacements = new ConcurrentHashMap<>();
 
-    /** The faults of members' calls, from their next start on. */
+    /** The injected faults by member, effective from its next start. */
     final Map<MemberId, Faults> faults = new ConcurrentHashMap<>();
 
     /** The members that start with {@code --force-new-cluster}. */
     final Set<MemberId> forced = ConcurrentHashMap.newKeySet();
 
-    /** The heartbeat interval of members, from their next start on. */
+    /** The heartbeat interval, effective from each member's next start. */
     Duration heartbeat = Duration.ofMillis(50);
 
-    /** The shortest election timeout of members, from their next start on. */
+    /** The minimum election timeout, effective from each member's next start. */
     Duration election = Duration.ofMillis(300);
 
-    /** The snapshot that the founders begin with. */
+    /** The snapshot from which the initial members bootstrap. */
     Optional<InitialSnapshot> initial = Optional.empty();
 
-    /** The measurements of each member, over all its lives. */
+    /** Each member's measurements, accumulated across restarts. */
     final Map<MemberId, CountedMeasurements> measured = new ConcurrentHashMap<>();
 
     public RaftCluster(Path folder, int members, long snapshotEntries) throws IOException {
@@ -146,7 +146,7 @@ public final class RaftCluster implements AutoCloseable {
                 .forEach(member -> urls.put(member.id(), member.peerUrls().getFirst()));
     }
 
-    /** The founders. */
+    /** Returns the IDs of the initial members. */
     public List<MemberId> ids() {
         return founding.members().stream().map(member -> member.id()).toList();
     }
@@ -155,13 +155,13 @@ public final class RaftCluster implements AutoCloseable {
         return founding.clusterId();
     }
 
-    /** Where the member's peer port is: {@code host:port}. */
+    /** Returns the member's peer address as {@code host:port}. */
     public String address(MemberId id) {
         MemberUrl url = urls.get(id);
         return url.host() + ":" + url.port();
     }
 
-    /** Connections to the members from a process that is no member. */
+    /** Returns a network that connects to the members as a non-member. */
     public PeerNetwork network(Optional<PeerTls> speaking) {
         PeerNetwork network = new PeerNetwork(Optional.empty(), speaking, Optional.empty(), 1 << 20);
         urls.forEach(network::remember);
@@ -198,7 +198,7 @@ public final class RaftCluster implements AutoCloseable {
         assertNoted(change(through, new Command.RemoveMember(id, NOW)));
     }
 
-    /** Tells the cluster where a member is from its next start on. */
+    /** Changes a member's peer URL; the member listens there after its next start. */
     void move(MemberId through, MemberId id, MemberUrl url) throws Exception {
         assertNoted(change(through, new Command.MoveMember(id, List.of(url), NOW)));
         urls.put(id, url);
@@ -214,7 +214,7 @@ public final class RaftCluster implements AutoCloseable {
         }
     }
 
-    /** Starts an added member for the first time, with what a member that runs tells it. */
+    /** Starts an added member for the first time, with the cluster info from a running member. */
     public RaftConsensus join(MemberId id, MemberId through) throws IOException {
         Path member = folder.resolve(id.text());
         Files.createDirectories(member);
@@ -229,7 +229,6 @@ public final class RaftCluster implements AutoCloseable {
         return start(id);
     }
 
-    /** Ratis in a member. */
     public RaftServer.Division division(MemberId id) {
         return member(id).division();
     }
@@ -242,8 +241,8 @@ public final class RaftCluster implements AutoCloseable {
     }
 
     /**
-     * Starts a member while no other runs, appends the first entry of a change of the configuration to its log as a leader of
-     * {@code term} would, and stops it again. It stands for a stop in the milliseconds between the two entries of a change.
+     * Simulates a stop between the two entries of a configuration change: starts only this member, appends the first
+     * entry as a leader of {@code term} would, and stops the member again.
      */
     void interruptChange(MemberId id, MemberId leader, long term, Set<MemberId> from, Set<MemberId> to)
             throws Exception {
@@ -286,7 +285,7 @@ public final class RaftCluster implements AutoCloseable {
                 () -> expected.stream().allMatch(id -> voters(id).equals(expected)));
     }
 
-    /** From its next start on. */
+    /** Enables peer TLS, effective from the member's next start. */
     public void speakTls(MemberId id, PeerTls speaking) {
         tls.put(id, speaking);
     }
@@ -334,7 +333,7 @@ public final class RaftCluster implements AutoCloseable {
         try {
             consensus.start();
         } catch (IOException e) {
-            // Its log is open, and it may be writing.
+            // The member's log is open and may be in use.
             consensus.close();
             throw e;
         }
@@ -383,7 +382,7 @@ public final class RaftCluster implements AutoCloseable {
         return committed;
     }
 
-    /** The last that members write by themselves after the first start of their cluster. */
+    /** Waits for the format upgrade, the last automatic write after a cluster is bootstrapped. */
     public void awaitNewestFormat() {
         await(
                 "the newest data format on all members",
@@ -408,20 +407,20 @@ public final class RaftCluster implements AutoCloseable {
             if (System.nanoTime() > deadline) {
                 throw new AssertionError("did not come true: " + what);
             }
-            LockSupport.parkNanos(1_000_000); // The members need the processors.
+            LockSupport.parkNanos(1_000_000); // Leave CPU time for the members.
         }
     }
 
     @Override
     public void close() throws IOException {
         if (!failures.isEmpty()) {
-            // The product halts such a process: Ratis may wait for ever for a log that has failed.
+            // A real member halts here, because Ratis may wait forever for a failed log.
             return;
         }
         stopAll();
     }
 
-    /** At the same time: each takes up to a second, for so long the writer of Ratis' log waits for work. */
+    /** Stops the members in parallel, because Ratis's log writer may take up to a second to exit. */
     void stopAll() throws IOException {
         List<CompletableFuture<Void>> stopping = new ArrayList<>();
         for (MemberId id : alive()) {

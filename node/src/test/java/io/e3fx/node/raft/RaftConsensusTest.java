@@ -57,8 +57,8 @@ class RaftConsensusTest {
     @Test
     void aPeerPortThatIsTakenIsToldAndDoesNotEndTheProcess() throws Exception {
         try (RaftCluster cluster = new RaftCluster(folder, 3, NO_SNAPSHOTS)) {
-            // Not the founder that stands for election at once: it writes its vote, and Ratis does
-            // not wait for that when it is closed.
+            // Avoid the member that campaigns first: it writes its vote, and closing Ratis does not wait for that
+            // write.
             MemberId id = Collections.max(cluster.ids());
             int port = Integer.parseInt(cluster.address(id).replaceFirst(".*:", ""));
             try (var _ = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
@@ -183,7 +183,7 @@ class RaftConsensusTest {
             cluster.set(cluster.leader(), "/a", "1");
             assertReadsWithoutEntry(cluster);
 
-            // The last entry is no command then.
+            // After a leader change, the last entry is not a command.
             MemberId next = cluster.follower();
             RaftCluster.await(next + " leads", () -> {
                 var _ = cluster.member(next)
@@ -199,7 +199,7 @@ class RaftConsensusTest {
 
     private static void assertReadsWithoutEntry(RaftCluster cluster) {
         for (MemberId member : cluster.ids()) {
-            // On a busy machine one goes through the log now and then.
+            // On a busy machine, a read occasionally falls back to the log.
             RaftCluster.await(
                     "a read that the leader's index was enough for", () -> readsWithoutEntry(cluster, member));
         }
@@ -213,7 +213,7 @@ class RaftConsensusTest {
                 && cluster.member(cluster.leader()).applied().raftIndex() == before;
     }
 
-    /** It leads at once, before it has gone through its log. */
+    /** A single member becomes the leader before it has replayed its log. */
     @Test
     void aMemberAloneReadsAfterItsStartWhatWasAnsweredBefore() throws Exception {
         try (RaftCluster cluster = new RaftCluster(folder, 1, NO_SNAPSHOTS)) {
@@ -250,7 +250,7 @@ class RaftConsensusTest {
             cluster.start(away);
             cluster.set(away, "/back", "x");
             cluster.awaitSameState();
-            // By the founding, by its own (missing) snapshot, and by the leader's.
+            // Once at bootstrap, once at the restart, and once by the leader's snapshot.
             assertThat(cluster.replacements.get(away)).isEqualTo(3);
             assertThat(cluster.failures).isEmpty();
         }
@@ -304,7 +304,7 @@ class RaftConsensusTest {
             MemberId id = cluster.ids().getFirst();
             RaftProperties properties =
                     cluster.start(id).division().getRaftServer().getProperties();
-            // One of the largest size and a mebibyte more.
+            // The maximum entry size plus 1 MiB.
             long expected = (1L << 18) + (1L << 20);
             assertThat(RaftServerConfigKeys.Log.queueByteLimit(properties).getSize())
                     .isEqualTo(expected);

@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Leaders that go at the wrong moment, disks that fail. */
+/** Tests badly timed leader failures and disk failures. */
 @Timeout(value = 2, unit = TimeUnit.MINUTES)
 class RaftFaultTest {
     private static final long NO_SNAPSHOTS = 1_000_000;
@@ -117,7 +117,7 @@ class RaftFaultTest {
                 await(one, Duration.ofSeconds(30));
             }
             assertThat(all).allMatch(CompletableFuture::isDone);
-            // Alone with the old leader, whose log is longer, it can only follow it.
+            // The old leader is the only other running member and has the longer log, so it must win.
             cluster.start(others.getFirst());
             Applied applied = cluster.set(leader, "/after", "x").applied();
             List<String> broken = new ArrayList<>();
@@ -165,7 +165,7 @@ class RaftFaultTest {
             cluster.startAll();
             MemberId id = cluster.leader();
             cluster.set(id, "/a", "1");
-            // The open file still takes some; the next one cannot be made.
+            // The open segment still accepts entries, but the next one cannot be created.
             for (int raftIndex = 1; raftIndex < 200; raftIndex++) {
                 Files.createSymbolicLink(
                         openFile(id).resolveSibling("log_inprogress_" + raftIndex),
@@ -244,7 +244,7 @@ class RaftFaultTest {
         }
     }
 
-    /** Proposes more than one file of the log holds, until the member gives up. */
+    /** Proposes more than one log segment holds, until the member fails. */
     private static void fill(RaftCluster cluster, MemberId id) {
         List<CompletableFuture<Committed<KeyOutcome>>> all = new ArrayList<>();
         for (int i = 0; i < 100; i++) {

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The moments in which a cluster is founded, before it has anything on record. */
+/** Tests cluster bootstrap, before any data directory is registered. */
 @Timeout(90)
 class RaftFoundingTest {
     private static final long NO_SNAPSHOTS = 1_000_000;
@@ -76,12 +76,12 @@ class RaftFoundingTest {
             delete(folder.resolve(forgetful.text()));
             assertThat(cluster.member(leader).applied().state().membership().member(forgetful))
                     .hasValueSatisfying(member -> assertThat(member.data()).isEmpty());
-            // The answers to the questions of its first start; Joining refuses it then.
+            // The responses that the member would get on its first start, which would make its bootstrap fail.
             List<ClusterInfo> told = new PeerQuestions(Optional.empty())
                     .tell(List.of(new MemberUrl("http://" + cluster.address(leader))), Duration.ofSeconds(5));
             assertThat(told.getFirst().met()).containsEntry(forgetful, data(forgetful));
 
-            // As if it could ask no member then.
+            // Simulate a first start on which no peer was reachable.
             cluster.data.put(forgetful, new DataId(4711));
             cluster.start(forgetful);
             RaftCluster.await("it ends", () -> !cluster.failures.isEmpty());

@@ -98,7 +98,10 @@ class RaftLearnerTest {
         }
     }
 
-    /** Two of the four voters are not enough, and the learner, which Ratis started as a listener, has not heard of its vote. */
+    /**
+     * Two of the four voters are not a majority, and the learner, which Ratis started as a listener, does not know of
+     * its promotion.
+     */
     @Test
     void aPromotedLearnerVotesWhenTheLeaderDiesDuringThePromotion() throws Exception {
         try (RaftCluster cluster = running(folder, 3, NO_SNAPSHOTS)) {

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Leases of a cluster whose leader changes, by the real clock. */
+/** Tests leases across leader changes, in real time. */
 @Timeout(value = 2, unit = TimeUnit.MINUTES)
 class RaftLeaseTest {
     private static final long LEASE = 7;

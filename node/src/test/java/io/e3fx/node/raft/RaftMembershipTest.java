@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Members that come, move and go, with Ratis' votes behind them. */
+/** Tests adding, moving and removing members, and the resulting Ratis voter changes. */
 @Timeout(value = 2, unit = TimeUnit.MINUTES)
 class RaftMembershipTest {
     private static final long NO_SNAPSHOTS = 1_000_000;
@@ -135,7 +135,7 @@ class RaftMembershipTest {
         }
     }
 
-    /** The removed member's own vote is needed for its removal, wherever it is. */
+    /** The removed member's own vote is needed to commit its removal. */
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void aPairThatStopsInTheMiddleOfARemovalGoesOnWhenBothAreBack(boolean removesLeader) throws Exception {
@@ -280,7 +280,7 @@ class RaftMembershipTest {
             cluster.set(moving, "/through", "1");
             cluster.start(other);
             cluster.awaitSameState();
-            // All start anew: where it is now is known before the log can be applied.
+            // After a full restart, the new URL must be known before the log can be applied.
             cluster.stopAll();
             cluster.start(moving);
             cluster.start(other);
@@ -289,7 +289,7 @@ class RaftMembershipTest {
         }
     }
 
-    /** Else it looks for a moved member at the old address after its start, and the two may never meet. */
+    /** Otherwise it would dial a moved member's old address after a restart, and the two might never connect. */
     @Test
     void aMemberThatStopsKeepsTheNewestAddresses() throws Exception {
         try (RaftCluster cluster = running(folder, 2, NO_SNAPSHOTS)) {
@@ -327,7 +327,7 @@ class RaftMembershipTest {
                 .anyMatch(member -> member.peerUrls().contains(url));
     }
 
-    /** The others still have their votes, so it must not vote again without knowing its earlier vote. */
+    /** A member that has lost the record of its votes must not vote again. */
     @Test
     void aMemberThatLostItsDataIsNotTakenForWhoItWas() throws Exception {
         try (RaftCluster cluster = running(folder, 3, NO_SNAPSHOTS)) {
@@ -435,7 +435,7 @@ class RaftMembershipTest {
         }
     }
 
-    /** Starts a cluster whose members are on record with their data directories, as processes are soon after their start. */
+    /** Starts a cluster and registers each member's data directory, as real members do soon after startup. */
     static RaftCluster running(Path folder, int members, long snapshotEntries) throws Exception {
         RaftCluster cluster = new RaftCluster(folder, members, snapshotEntries);
         cluster.startAll();
@@ -445,7 +445,7 @@ class RaftMembershipTest {
         return cluster;
     }
 
-    /** Again and again, as a process does: at first there may be no leader for longer than a request lasts. */
+    /** Retries, as a real member does, because the first election may outlast the request timeout. */
     private static void publish(RaftCluster cluster, MemberId id) {
         Command<?> publication = new Command.Publish(
                 id, "m", List.of(new MemberUrl("http://c:1")), new DataId(id.value()), 1 << 30, RaftCluster.NOW);

@@ -32,7 +32,7 @@ class ReplicatedStateTest {
 
     private final List<String> failures = new ArrayList<>();
 
-    /** Rather than a state that differs from those of the others. */
+    /** Stopping is safer than diverging from the other members. */
     @Test
     void aMemberWhoseStateWouldSkipAnEntryEnds(@TempDir Path folder) throws Exception {
         ReplicatedState state = state(folder);
@@ -46,7 +46,7 @@ class ReplicatedStateTest {
         assertThat(state.applied().raftIndex()).isEqualTo(1);
     }
 
-    /** The end of the member ends the thread of the log; an entry may come in that moment. */
+    /** Shutdown interrupts the log thread, which may race with an incoming entry. */
     @Test
     void aWriteThatTheEndOfTheMemberBreaksOffIsNoFailure(@TempDir Path folder) throws Exception {
         ReplicatedState state = state(folder);

@@ -79,7 +79,7 @@ class SharedCallTest {
         assertThat(broken.ask()).isCompletedWithValue(APPLIED);
     }
 
-    /** Such as one of a library that finds no memory outside the heap. */
+    /** For example, a library may run out of off-heap memory. */
     @Test
     void anErrorFailsItsReadsAndNoOthers() {
         CompletableFuture<Applied> gate = new CompletableFuture<>();

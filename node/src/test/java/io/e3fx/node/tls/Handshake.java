@@ -22,7 +22,7 @@ final class Handshake {
         this.server = server;
     }
 
-    /** Whom the server says that it is. */
+    /** Returns the name in the server's certificate. */
     static String serverName(ServerTls tls) throws Exception {
         SSLEngine client = TestTls.client("").createSSLEngine("localhost", 0);
         client.setUseClientMode(true);
@@ -32,9 +32,9 @@ final class Handshake {
     }
 
     /**
-     * A client with a certificate, or none where the name is empty.
+     * Performs a handshake with the named client certificate, or without one if the name is empty.
      *
-     * @throws SSLException when the server refuses it
+     * @throws SSLException if the server rejects the client
      */
     static void asClient(String name, ServerTls tls) throws Exception {
         SSLEngine client = TestTls.client(name).createSSLEngine("localhost", 0);

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The reasons are those of etcd 3.4.23. */
+/** The error messages match etcd 3.4.23. */
 class PemTest {
     @TempDir
     private Path folder;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-/** Case auth-enable-errors, and by how much the index rises. */
+/** Covers case auth-enable-errors and the indexes that each change consumes. */
 class AuthSwitchTest {
     private final V2AuthRun run = new V2AuthRun();
 

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** Case auth-users, and what the real etcd did beyond it. */
+/** Covers case auth-users and other observed etcd behaviour. */
 class AuthUsersTest {
     private static final String NOT_UPDATED = "auth: User not updated. Use grant/revoke/password to update the user.";
 

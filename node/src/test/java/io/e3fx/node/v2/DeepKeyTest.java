@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Test;
 
-/** A request line of 4 KB is enough for a key of two thousand names: no operation may need a stack that deep. */
+/** A 4 KB request line can hold a key 2,000 levels deep, so no operation may recurse per level. */
 class DeepKeyTest {
     private static final int DEPTH = 3000;
     private static final long SMALL_STACK_BYTES = 192 * 1024;

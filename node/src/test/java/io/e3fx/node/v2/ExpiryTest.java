@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ExpiryTest {
     private static final Instant NOW = Instant.parse("2030-01-01T00:00:00.250Z");
 
-    /** The last second that 64 bits of nanoseconds since 1970 can name. */
+    /** The last second representable as 64-bit nanoseconds since 1970. */
     private static final long LAST_SECOND = Long.MAX_VALUE / 1_000_000_000L;
 
     @Test

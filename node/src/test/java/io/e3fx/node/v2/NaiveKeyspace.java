@@ -14,8 +14,8 @@ import java.util.Optional;
 import java.util.TreeSet;
 
 /**
- * The v2 keyspace once more, as plainly as it can be said: one mutable map of all nodes by their full path. Each write
- * gives its {@link V2Event} or its {@link StoreError}.
+ * A reference model of the v2 keyspace: a mutable map of all nodes by full path. Each write returns a {@link V2Event}
+ * or a {@link StoreError}.
  */
 final class NaiveKeyspace {
     private static final Bytes NO_CAUSE = Bytes.EMPTY;
@@ -70,7 +70,7 @@ final class NaiveKeyspace {
                 .count();
     }
 
-    /** What the keys take in memory, with the constants of KeyFootprint. */
+    /** Returns the memory used by the keys, based on the constants of KeyFootprint. */
     long bytes() {
         long bytes = 168;
         for (Map.Entry<KeyPath, Entry> each : entries.entrySet()) {
@@ -82,7 +82,7 @@ final class NaiveKeyspace {
         return bytes;
     }
 
-    /** What these events take in memory. */
+    /** Returns the memory used by these events. */
     static long bytesOf(Collection<V2Event> events) {
         long bytes = 0;
         for (V2Event event : events) {
@@ -249,7 +249,7 @@ final class NaiveKeyspace {
         return new V2Event(action, Visibility.TOLD, after, Optional.of(entry.image(path, now)));
     }
 
-    /** What keeps this path from being read: a file in the way or the first part that is missing. */
+    /** Returns the lookup error, if any: an ancestor that is a file, or the first missing segment. */
     private Optional<StoreError> problem(KeyPath path) {
         for (int depth = 1; depth <= path.depth(); depth++) {
             KeyPath part = path.first(depth);

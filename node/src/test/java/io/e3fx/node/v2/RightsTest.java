@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The rights of users (case auth-flow). */
+/** Tests v2 permissions (case auth-flow). */
 class RightsTest {
     @ParameterizedTest
     @CsvSource({

@@ -3,7 +3,7 @@ package io.e3fx.node.v2;
 import java.util.List;
 import java.util.Optional;
 
-/** Users and roles to which changes are made one after the other, and how far the index rose with each. */
+/** A fixture that applies v2 auth changes in sequence and tracks the indexes that each consumes. */
 final class V2AuthRun {
     static final V2PasswordHash OLD = hash('o');
     static final V2PasswordHash NEW = hash('n');
@@ -21,7 +21,7 @@ final class V2AuthRun {
         return run;
     }
 
-    /** Makes a change that must not be refused. */
+    /** Applies a change that must succeed. */
     V2AuthRun with(V2AuthChange change) {
         AuthOutcome outcome = apply(change);
         if (outcome instanceof AuthOutcome.Refused) {
@@ -45,7 +45,7 @@ final class V2AuthRun {
         return auth;
     }
 
-    /** By the newest change. */
+    /** Returns the number of indexes consumed by the last change. */
     int indexesTaken() {
         return indexesTaken;
     }

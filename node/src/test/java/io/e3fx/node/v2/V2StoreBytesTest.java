@@ -9,7 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-/** What the keys take in memory is kept with each write; {@link V2StoreModelTest} compares it with a count from scratch. */
+/** Tests incremental size accounting; {@link V2StoreModelTest} compares it with a full recount. */
 class V2StoreBytesTest {
     private static final long NODE = 168;
     private static final long DUE = 168;

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Making, updating and removing directories. */
+/** Tests creating, updating and deleting directories. */
 class V2StoreDirectoryTest {
     private static final Content FOLDER = new Content.Folder();
 

@@ -19,7 +19,6 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** Nodes that go by themselves. */
 class V2StoreExpiryTest {
     private final V2StoreRun keys = new V2StoreRun();
 

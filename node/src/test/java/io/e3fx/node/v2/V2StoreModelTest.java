@@ -77,7 +77,7 @@ class V2StoreModelTest {
         }
     }
 
-    /** The same write for both. */
+    /** The same write for the store and the model. */
     private record Pair(String name, Supplier<KeyChange> real, Supplier<Object> naive) {}
 
     private Pair randomWrite() {
@@ -144,7 +144,7 @@ class V2StoreModelTest {
         };
     }
 
-    /** Seldom with all below, or the tree would never grow. */
+    /** Rarely recursive, or the tree would never grow. */
     private Deletion randomDeletion() {
         return switch (random.nextInt(12)) {
             case 0 -> Deletion.RECURSIVE;
@@ -157,7 +157,7 @@ class V2StoreModelTest {
         return random.nextInt(4) == 0 ? Expiry.after(random.nextInt(300), now) : Expiry.NEVER;
     }
 
-    /** Often what is really there, so that some conditions hold. */
+    /** Often uses the actual value or index, so that some conditions hold. */
     private V2Condition randomCondition(KeyPath key) {
         Optional<Bytes> value = random.nextBoolean() ? Optional.of(Bytes.of(oneOf(VALUES))) : Optional.empty();
         long index = random.nextInt(3) == 0 ? random.nextInt((int) store.etcdIndex() + 2) : 0;

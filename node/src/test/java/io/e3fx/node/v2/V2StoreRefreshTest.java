@@ -25,7 +25,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** {@code refresh=true}: a new time to live, the old value, and watchers sleep on. */
+/** Tests {@code refresh=true}, which sets a new TTL, keeps the value and does not notify watchers. */
 class V2StoreRefreshTest {
     private final V2StoreRun keys = new V2StoreRun();
 
@@ -63,7 +63,7 @@ class V2StoreRefreshTest {
                 .isEqualTo(error(NOT_A_FILE, "/d", 1));
     }
 
-    /** As etcd 3.4 does with {@code dir=true} beside it. */
+    /** Matches etcd 3.4 when {@code dir=true} is also set. */
     @Test
     void setToADirectoryTakesThePlaceOfAFileThatMustBeThere() {
         assertThat(keys.refuses(store -> store.set(key("/a"), folderInPlace(), in(60), NOW)))
@@ -117,7 +117,7 @@ class V2StoreRefreshTest {
                 .isEqualTo(error(COMPARE_FAILED, "[7 != 2]", 2));
     }
 
-    /** As etcd 3.4 does: there is nothing to refresh, so it is a creation like every other. */
+    /** As in etcd 3.4, this is a normal create, because there is nothing to refresh. */
     @Test
     void creationMakesAnEmptyValueAndIsTold() {
         V2Event event = keys.does(store -> store.create(key("/a"), same(), in(60), NOW));

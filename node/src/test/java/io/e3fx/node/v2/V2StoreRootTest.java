@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** The root can be read and written below, but it is never written itself. */
+/** Checks that the root can be read and have children, but is itself read-only. */
 class V2StoreRootTest {
     private static final V2Condition ANY_VALUE = new V2Condition(Optional.of(Bytes.of("1")), 0);
     private static final StoreError READ_ONLY = error(ROOT_IS_READ_ONLY, "/", 1);

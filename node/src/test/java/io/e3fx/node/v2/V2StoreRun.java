@@ -15,10 +15,7 @@ import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.Function;
 
-/**
- * A keyspace that moves on with each write, and the words in which its tests are written. What holds for every write is
- * checked at every write.
- */
+/** A fixture that applies writes to a keyspace and checks the invariants after each, with factory methods for tests. */
 final class V2StoreRun {
     static final Instant NOW = Instant.parse("2030-01-01T00:00:00Z");
 
@@ -28,7 +25,7 @@ final class V2StoreRun {
         return store;
     }
 
-    /** The index of every success is one higher and its event is in the history. */
+    /** Applies a write that must succeed, increment the index and add its event to the history. */
     V2Event does(Function<V2Store, KeyChange> write) {
         KeyChange change = write.apply(store);
         assertThat(change).isInstanceOf(KeyChange.Done.class);
@@ -42,7 +39,7 @@ final class V2StoreRun {
         return event;
     }
 
-    /** A refusal tells the current index. It has no next keyspace, so it can't leave anything. */
+    /** Applies a write that must be rejected with the current index. */
     StoreError refuses(Function<V2Store, KeyChange> write) {
         KeyChange change = write.apply(store);
         assertThat(change).isInstanceOf(KeyChange.Refused.class);
@@ -160,7 +157,7 @@ final class V2StoreRun {
         return new NodeImage(key(key), false, Optional.empty(), Expiry.NEVER, 0, modifiedIndex, createdIndex);
     }
 
-    /** The same node with a time to live that has just begun. */
+    /** Returns a copy of the node with a fresh TTL. */
     static NodeImage expiring(NodeImage image, long seconds) {
         return new NodeImage(
                 image.key(),

@@ -7,7 +7,7 @@ import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Ranges that cover another one together, against a look at each single key. */
+/** Compares range coverage with a brute-force check of individual keys. */
 class CoveredRangeTest {
     private static final List<String> LETTERS = List.of("", "\0", "a", "b", "\u007f");
 
@@ -18,7 +18,7 @@ class CoveredRangeTest {
             .map(ByteString::of)
             .toList();
 
-    /** Between any two bounds at least the lower one, and what follows it at once. */
+    /** Each bound and its immediate successor, which covers every gap between bounds. */
     private static final List<ByteString> KEYS = BOUNDS.stream()
             .flatMap(bound -> Stream.of(bound, bound.withZeroBehind()))
             .filter(key -> !key.isEmpty())

@@ -13,7 +13,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The same rules as {@link V3Store}, told a second time in the simplest way: a whole map of pairs for each revision. */
+/** A reference model of {@link V3Store} that keeps a full map of key-values for each revision. */
 final class NaiveStore {
     private final List<NavigableMap<ByteString, KeyValue>> pairsAt = new ArrayList<>();
     private final List<List<KeyValue>> changesAt = new ArrayList<>();
@@ -104,7 +104,7 @@ final class NaiveStore {
         };
     }
 
-    /** The operations that are carried out, in their order. */
+    /** Returns the operations that would be executed, in order. */
     private Stream<Op<?>> flat(Op<?> op) {
         return op instanceof V3Request.Txn txn
                 ? (holds(txn, pairsAt.getLast()) ? txn.success() : txn.failure())
@@ -126,7 +126,7 @@ final class NaiveStore {
                 .count();
     }
 
-    /** All lists of operations that {@code op} could come to. */
+    /** Returns every sequence of operations that {@code op} could execute. */
     private static List<List<Op<?>>> ways(Op<?> op) {
         if (!(op instanceof V3Request.Txn txn)) {
             return List.of(List.of(op));
@@ -253,7 +253,7 @@ final class NaiveStore {
         return txn.compare().stream().allMatch(compare -> holds(compare, pairs));
     }
 
-    /** Knows versions and values, and whether they are equal. */
+    /** Supports only equality tests on versions and values. */
     private static boolean holds(Compare compare, NavigableMap<ByteString, KeyValue> pairs) {
         List<KeyValue> compared = pairs.values().stream()
                 .filter(kv -> compare.keys().contains(kv.key()))

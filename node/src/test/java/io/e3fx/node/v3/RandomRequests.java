@@ -7,7 +7,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.stream.IntStream;
 
-/** Requests on a few keys and leases, so that they meet often. */
+/** Generates requests on a small set of keys and leases, so that they often interact. */
 public final class RandomRequests {
     private static final List<String> KEYS = List.of("a", "a\0", "ab", "b", "\u00e9", "c");
     private static final Sort BY_REVISION = new Sort(Sort.Target.MOD, Sort.Order.ASCEND);
@@ -18,7 +18,7 @@ public final class RandomRequests {
         this.random = random;
     }
 
-    /** Any request for a store that is at {@code revision}. */
+    /** Returns a random request for a store at {@code revision}. */
     public V3Request<?> next(long revision) {
         return switch (random.nextInt(40)) {
             case 0 -> new V3Request.Compact(revision - random.nextInt(12) + 1);
@@ -71,7 +71,7 @@ public final class RandomRequests {
         return new Compare(keys(), Compare.Result.EQUAL, target);
     }
 
-    /** Any range. */
+    /** Returns a random range. */
     public KeyRange keys() {
         return switch (random.nextInt(6)) {
             case 0 -> new KeyRange(key(), ByteString.of("\0"));

@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What a user needs for a request. The keys a and b hang on the lease 1, none on the lease 2. */
+/** Tests the permissions that requests require. Keys a and b are attached to lease 1; lease 2 has no keys. */
 class RequiredPermissionTest {
     private static final V3Permission READ_A = new V3Permission(READ, key("a"));
     private static final V3Permission WRITE_A = new V3Permission(WRITE, key("a"));

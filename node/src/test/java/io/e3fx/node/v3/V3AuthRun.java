@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Optional;
 
-/** Users and roles that commands are sent to one after the other, by a member unless somebody else is named. */
+/** A fixture that applies v3 auth commands in sequence, as a member unless another caller is given. */
 final class V3AuthRun {
     private static final Caller MEMBER = new Caller.Member();
 
@@ -14,7 +14,7 @@ final class V3AuthRun {
         return auth;
     }
 
-    /** Carries out what must not be refused. */
+    /** Applies commands that must succeed. */
     V3AuthRun done(V3AuthChange... commands) {
         for (V3AuthChange command : commands) {
             AuthStore.Transition transition = auth.apply(command, MEMBER);
@@ -24,7 +24,7 @@ final class V3AuthRun {
         return this;
     }
 
-    /** Why {@code command} is refused, which must change nothing. */
+    /** Applies a command that must be rejected without any effect, and returns the error. */
     V3Refusal refused(V3AuthChange command) {
         return refused(command, MEMBER);
     }
@@ -35,12 +35,12 @@ final class V3AuthRun {
         return transition.refusal().orElseThrow();
     }
 
-    /** A user root with the role root, and authentication is on. */
+    /** Creates the root user with the root role and enables auth. */
     V3AuthRun enabled() {
         return done(addUser("root"), new V3AuthChange.GrantRole("root", "root"), new V3AuthChange.Enable());
     }
 
-    /** That user as it is known now. */
+    /** Returns the user as a caller at the current auth revision. */
     Caller caller(String user) {
         return new Caller.User(user, auth.revision());
     }

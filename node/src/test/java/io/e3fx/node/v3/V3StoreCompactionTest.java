@@ -11,7 +11,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Compaction, as the cases of 05-compaction.json pin it. */
+/** Tests compaction, following the cases in 05-compaction.json. */
 class V3StoreCompactionTest {
     private final V3StoreRun run = new V3StoreRun();
 

@@ -17,7 +17,7 @@ import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Leases, as the cases of 06-lease.json and some others pin them. */
+/** Tests leases, mainly following the cases in 06-lease.json. */
 class V3StoreLeaseTest {
     private final V3StoreRun run = new V3StoreRun();
 

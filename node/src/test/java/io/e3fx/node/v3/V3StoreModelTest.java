@@ -59,7 +59,7 @@ class V3StoreModelTest {
                 .orElse(store.revision() + 1);
     }
 
-    /** Nothing of the past is left when all was compacted and swept. */
+    /** No history remains after a full compaction and sweep. */
     @ParameterizedTest
     @MethodSource("seeds")
     void compactedAndSweptStoreHoldsWhatIsThereNow(long seed) {

@@ -11,7 +11,7 @@ import io.e3fx.node.v3.Alarm.Kind;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What the store takes, and what it does under an alarm (case alarm-set). */
+/** Tests size accounting and behaviour under alarms (case alarm-set). */
 class V3StoreQuotaTest {
     private static final long VERSION = 128;
     private static final long LEASE = 120;

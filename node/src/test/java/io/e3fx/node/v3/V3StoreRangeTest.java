@@ -16,7 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Reading, as the cases of 01-range.json pin it. */
+/** Tests range reads, following the cases in 01-range.json. */
 class V3StoreRangeTest {
     private static final KeyValue A = kv("a", "5", 2, 7, 2);
     private static final KeyValue B = kv("b", "9", 3, 6, 3);

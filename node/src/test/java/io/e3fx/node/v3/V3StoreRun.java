@@ -6,7 +6,7 @@ import io.e3fx.node.v3.V3Request.Op;
 import java.util.List;
 import java.util.Set;
 
-/** A store that requests are sent to one after the other, and short forms of them. */
+/** A fixture that applies requests to a store in sequence, with factory methods for requests. */
 final class V3StoreRun {
     private V3Store store = V3Store.EMPTY;
 
@@ -14,21 +14,21 @@ final class V3StoreRun {
         return store;
     }
 
-    /** Carries out what must not be refused. */
+    /** Applies a request that must succeed. */
     <R extends V3Response> R done(V3Request<R> request) {
         V3Store.Transition<R> transition = store.apply(request);
         store = transition.next();
         return ((V3Outcome.Answered<R>) transition.outcome()).response();
     }
 
-    /** Why {@code request} is refused, which must change nothing. */
+    /** Applies a request that must be rejected without any effect, and returns the error. */
     V3Refusal refused(V3Request<?> request) {
         V3Store.Transition<?> transition = store.apply(request);
         assertThat(transition.next()).isSameAs(store);
         return ((V3Outcome.Refused<?>) transition.outcome()).refusal();
     }
 
-    /** The pairs of a range now. */
+    /** Returns the current key-values in a range. */
     List<KeyValue> kvs(KeyRange keys) {
         return done(range(keys)).kvs();
     }

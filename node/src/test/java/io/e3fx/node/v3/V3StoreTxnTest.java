@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Transactions, as the cases of 04-txn.json pin them. */
+/** Tests transactions, following the cases in 04-txn.json. */
 class V3StoreTxnTest {
     private static final Compare NEVER = equal("none", new Compare.Version(1));
 

@@ -3,7 +3,6 @@ package io.e3fx.launcher.client;
 /** The users and roles of a cluster. Thread-safe; blocks as {@link ClusterClient} does. */
 public interface AccountAccess {
 
-    /** Reads the users and roles. */
     Accounts read() throws EtcdException, InterruptedException;
 
     /**
@@ -14,6 +13,6 @@ public interface AccountAccess {
         return WritableKeys.ALL;
     }
 
-    /** Makes a change; while authentication is on, only users with the role root may. */
+    /** Applies a change. Requires the root role while authentication is enabled. */
     void apply(AccountChange change) throws EtcdException, InterruptedException;
 }

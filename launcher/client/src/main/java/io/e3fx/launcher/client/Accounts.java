@@ -4,22 +4,20 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The users and roles of a cluster, as far as the asking user may know them. Immutable.
+ * The users and roles that are visible to the current user. Immutable.
  *
- * @param isOn whether authentication is on: otherwise everybody may do everything
- * @param scope which of them the asking user may know
- * @param users in the order of their names
- * @param roles likewise
+ * @param isOn whether authentication is enabled; if not, access is unrestricted
+ * @param users sorted by name
+ * @param roles sorted by name
  */
 public record Accounts(boolean isOn, Scope scope, List<User> users, List<Role> roles) {
 
-    /** The part of the accounts that the asking user may know. */
+    /** The accounts that the current user may see. */
     public enum Scope {
         /** All users and roles. */
         ALL,
-        /** The user itself and its roles. */
+        /** Only the current user and that user's roles. */
         OWN,
-        /** Nothing. */
         NONE
     }
 
@@ -31,12 +29,10 @@ public record Accounts(boolean isOn, Scope scope, List<User> users, List<Role> r
         roles = List.copyOf(roles);
     }
 
-    /** The user of that name. */
     public Optional<User> user(String name) {
         return users.stream().filter(user -> user.name().equals(name)).findFirst();
     }
 
-    /** The role of that name. */
     public Optional<Role> role(String name) {
         return roles.stream().filter(role -> role.name().equals(name)).findFirst();
     }

@@ -3,7 +3,7 @@ package io.e3fx.launcher.client;
 import java.util.Arrays;
 import java.util.Optional;
 
-/** A change of a key, in the words of the v2 API. */
+/** An operation on a key, as the v2 API names it. */
 public enum Action {
     GET("get"),
     SET("set"),
@@ -20,7 +20,7 @@ public enum Action {
         this.wireName = wireName;
     }
 
-    /** The word as it stands in replies, such as {@code compareAndSwap}. */
+    /** Returns the name used in responses, such as {@code compareAndSwap}. */
     public String wireName() {
         return wireName;
     }

@@ -1,6 +1,6 @@
 package io.e3fx.launcher.client;
 
-/** etcd's APIs for keys; each has a store of its own. */
+/** etcd's key-value APIs. Each has its own store. */
 public enum ApiVersion {
     V2("v2"),
     V3("v3");
@@ -11,12 +11,10 @@ public enum ApiVersion {
         this.text = text;
     }
 
-    /** The other one. */
     public ApiVersion other() {
         return this == V2 ? V3 : V2;
     }
 
-    /** The name that people use. */
     @Override
     public String toString() {
         return text;

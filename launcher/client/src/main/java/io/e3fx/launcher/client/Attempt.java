@@ -5,34 +5,32 @@ import java.util.OptionalInt;
 import javax.net.ssl.SSLException;
 
 /**
- * A failed attempt. Immutable.
+ * A failed attempt to send a request to one endpoint. Immutable.
  *
- * @param endpoint the endpoint
- * @param kind how far it came
- * @param problem the failure, such as {@code connection refused}
- * @param httpStatus the status of the answer if there was one: the member could not serve
+ * @param problem a description, such as {@code connection refused}
+ * @param httpStatus the status of the server error, if the member returned one
  */
 public record Attempt(Endpoint endpoint, Kind kind, String problem, OptionalInt httpStatus) {
 
-    /** How far an attempt came. */
+    /** The cause of the failure. */
     public enum Kind {
-        /** No connection came about: refused, or no such host. */
+        /** The connection was refused, or the host is unknown. */
         NOT_CONNECTED,
-        /** A connection, but not over TLS: one side does not accept the other's certificate, or there is no TLS. */
+        /** The TLS handshake failed: a certificate was rejected, or the server does not use TLS. */
         NOT_TRUSTED,
-        /** No connection, or no answer, within the client's limits. */
+        /** Connecting or waiting for the response timed out. */
         TIMED_OUT,
-        /** The connection ended before the answer was whole, or the answer was not the API's. */
+        /** The response was truncated or malformed. */
         BROKEN,
-        /** The member answered that it could not serve. */
+        /** The member returned a server error. */
         FAULT,
-        /** The member answered that the cluster can not decide: no majority of it is in touch. */
+        /** The member reported that the cluster has no quorum. */
         NO_QUORUM,
-        /** A member of another cluster answered. */
+        /** A member of another cluster responded. */
         OTHER_CLUSTER
     }
 
-    /** An attempt that ended with this failure. */
+    /** Classifies a failure at an endpoint. */
     public static Attempt of(Endpoint endpoint, Throwable failure) {
         OptionalInt status =
                 failure instanceof ServerFaultException fault ? OptionalInt.of(fault.status()) : OptionalInt.empty();

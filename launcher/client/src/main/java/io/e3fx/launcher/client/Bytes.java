@@ -11,7 +11,6 @@ import org.jspecify.annotations.Nullable;
 /** A sequence of bytes, ordered as etcd orders keys. Immutable. */
 public final class Bytes implements Comparable<Bytes> {
 
-    /** No bytes. */
     public static final Bytes EMPTY = new Bytes(new byte[0]);
 
     private static final char REPLACEMENT = '\uFFFD';
@@ -52,12 +51,10 @@ public final class Bytes implements Comparable<Bytes> {
         return Quoting.parse(text);
     }
 
-    /** The number of bytes. */
     public int size() {
         return bytes.length;
     }
 
-    /** Whether the size is 0. */
     public boolean isEmpty() {
         return bytes.length == 0;
     }
@@ -67,7 +64,6 @@ public final class Bytes implements Comparable<Bytes> {
         return bytes.clone();
     }
 
-    /** The bytes in base64. */
     public String base64() {
         return Base64.getEncoder().encodeToString(bytes);
     }
@@ -90,7 +86,6 @@ public final class Bytes implements Comparable<Bytes> {
         return new String(bytes, UTF_8);
     }
 
-    /** Whether these bytes begin with the prefix. */
     public boolean startsWith(Bytes prefix) {
         return prefix.size() <= size() && Arrays.equals(bytes, 0, prefix.size(), prefix.bytes, 0, prefix.size());
     }
@@ -100,7 +95,6 @@ public final class Bytes implements Comparable<Bytes> {
         return from == 0 && to == size() ? this : new Bytes(Arrays.copyOfRange(bytes, from, to));
     }
 
-    /** These bytes followed by others. */
     public Bytes concat(Bytes other) {
         byte[] both = Arrays.copyOf(bytes, size() + other.size());
         System.arraycopy(other.bytes, 0, both, size(), other.size());
@@ -126,12 +120,12 @@ public final class Bytes implements Comparable<Bytes> {
         return i;
     }
 
-    /** Whether there is this ASCII character at the offset. */
+    /** Whether the byte at the offset is the given ASCII character. */
     boolean has(int offset, char ascii) {
         return offset < bytes.length && bytes[offset] == ascii;
     }
 
-    /** The same with one ASCII character replaced by another. */
+    /** Replaces every occurrence of one ASCII character with another. */
     Bytes replace(char from, char to) {
         byte[] replaced = bytes.clone();
         for (int i = indexOf(from, 0); i >= 0; i = indexOf(from, i + 1)) {

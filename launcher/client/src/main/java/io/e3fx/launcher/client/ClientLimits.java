@@ -3,15 +3,16 @@ package io.e3fx.launcher.client;
 import java.time.Duration;
 
 /**
- * The bounds of a client. Immutable.
+ * The timeouts and size limits of a client. Immutable.
  *
- * @param connectTimeout for one connection to one endpoint
- * @param answerTimeout until the head of an answer is there. A cluster without quorum answers after 7 s with etcd's
- *     default timeouts; less would hide that answer
- * @param idleTimeout between two pieces of one body; a watch may be silent for as long as its server responds to pings
- * @param maxReplyBytes a longer body counts as no answer
- * @param maxEventBytes one line of a watch; a value of 10 MiB, before and after, in JSON's longest spelling
- * @param maxTargetBytes path and query of a request; members cut the connection somewhat above 4 KB
+ * @param connectTimeout applies to each connection attempt
+ * @param answerTimeout the wait for response headers. With etcd's defaults, a cluster without quorum returns an error
+ *     after 7 s, which a shorter timeout would hide
+ * @param idleTimeout the longest pause within a body; a watch may be idle for as long as its server responds to pings
+ * @param maxReplyBytes a longer body is treated as a failed response
+ * @param maxEventBytes the limit for one watch event; the default fits an old and a new value of 10 MiB with worst-case
+ *     JSON escaping
+ * @param maxTargetBytes the limit for a request's path and query; members close the connection at slightly over 4 KB
  */
 public record ClientLimits(
         Duration connectTimeout,
@@ -36,13 +37,15 @@ public record ClientLimits(
         }
     }
 
-    /** 2 s to connect, 10 s to an answer, 30 s of silence in a body, replies of 1 GiB, events of 128 MiB. */
+    /**
+     * Returns timeouts of 2 s (connect), 10 s (response) and 30 s (idle), and limits of 1 GiB per response and 128 MiB
+     * per event.
+     */
     public static ClientLimits defaults() {
         return new ClientLimits(
                 Duration.ofSeconds(2), Duration.ofSeconds(10), Duration.ofSeconds(30), 1L << 30, 128 << 20, 4000);
     }
 
-    /** The same with other times to connect and to be answered. */
     public ClientLimits withTimeouts(Duration connect, Duration answer) {
         return new ClientLimits(connect, answer, idleTimeout, maxReplyBytes, maxEventBytes, maxTargetBytes);
     }

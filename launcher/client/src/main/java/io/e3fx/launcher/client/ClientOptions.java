@@ -7,16 +7,16 @@ import javax.net.ssl.SSLContext;
 /**
  * The options of a client. Immutable.
  *
- * @param limits its bounds
- * @param credentials the user; absent: a guest
- * @param tls the trusted certificates and the client's own, for https ({@link TlsFiles#context()}); absent: those that Java
- *     trusts, and none of its own
- * @param certificateUser the common name of the client certificate, which the v3 API takes as the user without credentials
- * @param listener hears of each request and its end
- * @param cluster the only cluster that may answer; absent: any
- * @param writing whether something may be changed
- * @param separator what separates the names in keys of the v3 API
- * @param tunnel carries all connections; absent: they are direct
+ * @param credentials absent for a guest
+ * @param tls the trusted CAs and client certificate for https ({@link TlsFiles#context()}); absent for Java's default
+ *     trust store and no client certificate
+ * @param certificateUser the common name of the client certificate, which the v3 API uses as the user if there are no
+ *     credentials
+ * @param listener notified when each request starts and ends
+ * @param cluster the only cluster whose responses are accepted; absent to accept any
+ * @param writing decides whether writes are allowed
+ * @param separator the path separator for v3 keys
+ * @param tunnel carries all connections; absent for direct connections
  */
 public record ClientOptions(
         ClientLimits limits,
@@ -30,7 +30,10 @@ public record ClientOptions(
         Optional<Tunnel> tunnel,
         Environment environment) {
 
-    /** The usual limits, no credentials, Java's own trust, no listener, any cluster, writes allowed, slashes. */
+    /**
+     * Returns options with default limits and trust store, no credentials or listener, and a slash as separator. Allows
+     * writes and accepts any cluster.
+     */
     public static ClientOptions defaults() {
         return new ClientOptions(
                 ClientLimits.defaults(),
@@ -45,13 +48,11 @@ public record ClientOptions(
                 Environment.SYSTEM);
     }
 
-    /** The same with other limits. */
     public ClientOptions withLimits(ClientLimits other) {
         return new ClientOptions(
                 other, credentials, tls, certificateUser, listener, cluster, writing, separator, tunnel, environment);
     }
 
-    /** The same, asking as this user. */
     public ClientOptions withCredentials(Credentials user) {
         return new ClientOptions(
                 limits,
@@ -66,7 +67,6 @@ public record ClientOptions(
                 environment);
     }
 
-    /** The same with this TLS. */
     public ClientOptions withTls(SSLContext context) {
         return new ClientOptions(
                 limits,
@@ -81,19 +81,16 @@ public record ClientOptions(
                 environment);
     }
 
-    /** The same with the common name of the client certificate. */
     public ClientOptions withCertificateUser(Optional<String> name) {
         return new ClientOptions(
                 limits, credentials, tls, name, listener, cluster, writing, separator, tunnel, environment);
     }
 
-    /** The same with another listener. */
     public ClientOptions withListener(RequestListener other) {
         return new ClientOptions(
                 limits, credentials, tls, certificateUser, other, cluster, writing, separator, tunnel, environment);
     }
 
-    /** The same for a connection to one cluster. */
     public ClientOptions withCluster(ClusterIdentity identity) {
         return new ClientOptions(
                 limits,
@@ -108,13 +105,11 @@ public record ClientOptions(
                 environment);
     }
 
-    /** The same for a connection over which this rule decides what may be written. */
     public ClientOptions withWriting(WriteRule rule) {
         return new ClientOptions(
                 limits, credentials, tls, certificateUser, listener, cluster, rule, separator, tunnel, environment);
     }
 
-    /** The same through this tunnel, or directly. */
     public ClientOptions withTunnel(Optional<Tunnel> other) {
         return new ClientOptions(
                 limits, credentials, tls, certificateUser, listener, cluster, writing, separator, other, environment);
@@ -129,7 +124,6 @@ public record ClientOptions(
         return environment.scheduler();
     }
 
-    /** The same with another separator of names. */
     public ClientOptions withSeparator(char other) {
         return new ClientOptions(
                 limits, credentials, tls, certificateUser, listener, cluster, writing, other, tunnel, environment);

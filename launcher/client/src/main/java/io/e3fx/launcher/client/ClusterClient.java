@@ -5,12 +5,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The keys and members of one cluster, by whichever of etcd's APIs. Thread-safe. Methods that ask the cluster block, throw
- * {@link EtcdException} in one of its kinds, and end with {@link InterruptedException} when the calling thread is
- * interrupted; an interrupted write may have happened.
+ * A client for the keys and members of one cluster, over either etcd API. Thread-safe. Requests block, throw a subclass
+ * of {@link EtcdException} on failure, and throw {@link InterruptedException} if the calling thread is interrupted; an
+ * interrupted write may have been applied.
  *
- * <p>The endpoints are asked in turn, beginning with the one that answered last. A read goes on to the next one whenever an
- * endpoint gave no usable answer; a write only when it was surely not sent.
+ * <p>Endpoints are tried in turn, starting with the one that last responded. A read fails over whenever an endpoint
+ * gives no usable response; a write only if it was definitely not sent.
  */
 public interface ClusterClient extends AutoCloseable {
 
@@ -18,23 +18,23 @@ public interface ClusterClient extends AutoCloseable {
     List<Endpoint> endpoints();
 
     /**
-     * Sets the endpoints for later requests, beginning with the one that answered last if it is among them.
+     * Sets the endpoints for later requests. The endpoint that last responded is still tried first if it is among them.
      *
-     * @param endpoints of the same cluster, at least one
+     * @param endpoints at least one endpoint of the same cluster
      */
     void useEndpoints(List<Endpoint> endpoints);
 
     /**
-     * A client for one member, which need not be among the endpoints. It shares the connections of this client and ends with
-     * it.
+     * Returns a client for one member, which need not be among the endpoints. It shares this client's connections and
+     * is closed with it.
      */
     ClusterClient via(Endpoint endpoint);
 
     /**
-     * Reads a directory, and hands its children over as they come in.
+     * Reads a directory and streams its children to the listing. Fails with {@link ErrorCode#KEY_NOT_FOUND} if the path
+     * does not exist.
      *
-     * @return the directory without its children, or the key, if it is one; error {@link ErrorCode#KEY_NOT_FOUND} when there
-     *     is neither
+     * @return the directory without its children, or the key if the path is a key
      */
     Reply<KeyNode> list(Key directory, Listing listing) throws EtcdException, InterruptedException;
 
@@ -51,7 +51,6 @@ public interface ClusterClient extends AutoCloseable {
         return Optional.empty();
     }
 
-    /** Changes keys. */
     Reply<Event> write(Write write) throws EtcdException, InterruptedException;
 
     /** Atomic writes of several keys; absent where the API has none. */
@@ -63,38 +62,38 @@ public interface ClusterClient extends AutoCloseable {
     List<Event> changes(Key key, long since) throws EtcdException, InterruptedException;
 
     /**
-     * Tells each change of a directory and of all below it. The caller closes the stream.
+     * Watches a directory recursively. The caller closes the stream.
      *
-     * @param since the first index that counts; 0: from now on
-     * @throws RefusedException with {@link ErrorCode#EVENT_INDEX_CLEARED}, from here or from the stream, when that is too
-     *     long ago
+     * @param since the first index to report; 0 for only future changes
+     * @throws RefusedException with {@link ErrorCode#EVENT_INDEX_CLEARED}, here or from the stream, if that index is no
+     *     longer in the history
      */
     WatchStream follow(Key directory, long since) throws EtcdException, InterruptedException;
 
     /**
-     * Waits for a member that has a majority of the cluster behind it. The reply's {@code etcdIndex} is as new as the
-     * cluster, and so is what the member answers from then on.
+     * Finds a member with quorum by a linearizable read. The reply's {@code etcdIndex} is current, and later responses
+     * from that member are at least as recent.
      *
-     * @throws UnavailableException when there is none
+     * @throws UnavailableException if there is no such member
      */
     Reply<Boolean> confirm() throws EtcdException, InterruptedException;
 
     /** All members, in the order of their IDs. */
     Reply<List<Member>> members() throws EtcdException, InterruptedException;
 
-    /** The statistics of the member that answers; {@link #via} chooses a member. */
+    /** Returns the statistics of the responding member. Use {@link #via} to select one. */
     Reply<MemberStats> stats() throws EtcdException, InterruptedException;
 
     /**
-     * Whether there is such a key or directory. Asked for the directory that the connection shows, it is the cheapest way to
-     * a member's indexes. The reply for a missing key may have no raft index and term.
+     * Tests whether a key or directory exists. For the connection's start directory, this is the cheapest way to get a
+     * member's indexes. The reply for a missing key may lack the Raft index and term.
      */
     Reply<Boolean> exists(Key key) throws EtcdException, InterruptedException;
 
     /**
-     * The index of the newest change that a member has applied, at a cost that does not depend on the number of keys.
+     * Returns the index of the newest change that a member has applied, at a cost independent of the number of keys.
      *
-     * @param directory one that the user may read
+     * @param directory any directory that the user may read
      */
     long newestIndex(Key directory) throws EtcdException, InterruptedException;
 
@@ -104,7 +103,7 @@ public interface ClusterClient extends AutoCloseable {
      */
     Reply<KeyCount> count(Key directory) throws EtcdException, InterruptedException;
 
-    /** The users and roles; ends with the client. */
+    /** Returns access to users and roles, valid until this client is closed. */
     AccountAccess accounts();
 
     /** Reads the user's permissions again, where the client caches them, and returns whether the readable keys changed. */
@@ -112,7 +111,7 @@ public interface ClusterClient extends AutoCloseable {
         return false;
     }
 
-    /** Ends all requests under way. Does nothing for a client made by {@link #via}. */
+    /** Aborts all requests in flight. Does nothing for a client created by {@link #via}. */
     @Override
     void close();
 }

@@ -9,23 +9,23 @@ import java.util.SequencedMap;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * The cluster that a connection is for: the first one that answers. Clients with it ({@link ClientOptions#withCluster})
- * ignore answers of other clusters, and send a write only to a member that has just shown that a majority of this cluster
- * stands behind it. Thread-safe; for all clients of one connection.
+ * Pins a connection to the first cluster that responds. Clients that use it ({@link ClientOptions#withCluster}) ignore
+ * responses from other clusters, and send a write only to a member that has just confirmed a quorum in this cluster.
+ * Thread-safe; shared by all clients of a connection.
  *
- * <p>The ID tells clusters apart. A cluster that was restored from a snapshot or bootstrapped again may have the same ID, but
- * reports a lower index than one that was seen before. Such a member stays rejected when its index has risen again, because
- * the same indexes now mean other changes.
+ * <p>Clusters are distinguished by ID. A cluster that was restored from a snapshot or bootstrapped again may have the
+ * same ID, but reports a lower index than was seen before. Such a member stays rejected even after its index has caught
+ * up, because the same indexes now denote different changes.
  */
 public final class ClusterIdentity {
 
     /**
-     * How long an answer vouches for its member: no other program can take over the port and serve in that time, and
-     * writes in quick succession need no questions in between.
+     * How long a member stays verified after a response. Too short for another server to take over the port, but long
+     * enough that consecutive writes need no extra check.
      */
     static final Duration VOUCHED = Duration.ofMillis(100);
 
-    /** A member's index went back, from one that the cluster had reported before. */
+    /** A member reported a lower index than the cluster had reported before. */
     public record Rollback(long fromIndex, long toIndex) {}
 
     private final String directory;
@@ -37,21 +37,21 @@ public final class ClusterIdentity {
     private boolean isRetired;
 
     /**
-     * Creates it, before any answer.
+     * Creates an identity that is not pinned yet.
      *
-     * @param directory a directory that the user may read: not every user may read the root
+     * @param directory a directory that the user may read, since not every user may read the root
      */
     public ClusterIdentity(String directory, Scheduler clock) {
         this.clock = clock;
         this.directory = directory;
     }
 
-    /** The cluster's ID; absent until it has answered. */
+    /** Returns the cluster ID; absent before the first response. */
     public synchronized Optional<String> id() {
         return id;
     }
 
-    /** The newest index that a member has told; 0 until then. */
+    /** Returns the highest index that any member has reported, or 0. */
     public synchronized long newestIndex() {
         return newestIndex;
     }
@@ -67,10 +67,10 @@ public final class ClusterIdentity {
     }
 
     /**
-     * Rejects all members from now on if one has gone back, since only a new connection may use the restored cluster. Call
-     * it when no member gives an acceptable response.
+     * Permanently rejects all members if any has been rolled back, since only a new connection may use the restored
+     * cluster. Call this when no member gives an acceptable response.
      *
-     * @return the first rollback; absent if there was none, and then nothing has changed
+     * @return the first rollback; if absent, the call had no effect
      */
     public synchronized Optional<Rollback> retireIfRolledBack() {
         if (!rollbacks.isEmpty()) {
@@ -86,23 +86,23 @@ public final class ClusterIdentity {
         return since != null && isRecent(since);
     }
 
-    /** The member has shown that a majority stands behind it. */
+    /** Records that the member has confirmed a quorum. */
     public void confirmed(Endpoint member) {
         vouchedNanos.put(member, clock.nanoTime());
     }
 
-    /** Notes that a member gave no answer: the next one to answer there has to show its cluster. */
+    /** Records that an endpoint did not respond, so it must be verified again before the next write. */
     public void lost(Endpoint member) {
         vouchedNanos.remove(member);
     }
 
     /**
-     * A member has answered.
+     * Checks and records a member's response.
      *
-     * @param told the cluster's ID; absent where the answer has none
-     * @param index the newest index that it tells
-     * @param leastIndex what that must be at least: 0 for an answer that may be old
-     * @throws OtherClusterException when it is a member of another cluster
+     * @param told the cluster ID in the response, if any
+     * @param index the index in the response, if any
+     * @param leastIndex the minimum acceptable index; 0 if the response may be stale
+     * @throws OtherClusterException if the member belongs to another cluster or has been rolled back
      */
     public synchronized void answered(Endpoint member, Optional<String> told, OptionalLong index, long leastIndex)
             throws OtherClusterException {

@@ -4,10 +4,10 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * The condition on a key for a compare-and-swap or compare-and-delete; with index and value both must hold. Immutable.
+ * The condition of a compare-and-swap or compare-and-delete. If both parts are present, both must hold. Immutable.
  *
- * @param prevIndex the mod revision it must have; never 0, which the API takes for no condition
- * @param prevValue the value it must have; never empty, which the API refuses: compare the index instead
+ * @param prevIndex the expected mod revision; never 0, which the API treats as no condition
+ * @param prevValue the expected value; never empty, which the API rejects (compare the index instead)
  */
 public record Condition(OptionalLong prevIndex, Optional<Bytes> prevValue) {
 
@@ -23,12 +23,12 @@ public record Condition(OptionalLong prevIndex, Optional<Bytes> prevValue) {
         }
     }
 
-    /** The key was not changed since it had this mod revision. */
+    /** Requires the key to have the given mod revision. */
     public static Condition prevIndex(long modRevision) {
         return new Condition(OptionalLong.of(modRevision), Optional.empty());
     }
 
-    /** The key has this value. */
+    /** Requires the key to have the given value. */
     public static Condition prevValue(Bytes value) {
         return new Condition(OptionalLong.empty(), Optional.of(value));
     }

@@ -4,10 +4,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 
 /**
- * A user and the password, sent with each request as HTTP's Basic authentication. Immutable.
+ * A user name and password. Immutable.
  *
- * @param user the name of a user of the cluster; without a colon, which the protocol could not tell from its own
- * @param password the password, which no text of this class shows
+ * @param user must not contain a colon, which is the delimiter in HTTP Basic authentication
+ * @param password never included in the string form
  */
 public record Credentials(String user, String password) {
 
@@ -17,13 +17,13 @@ public record Credentials(String user, String password) {
         }
     }
 
-    /** The value of the header {@code Authorization}. */
+    /** Returns the {@code Authorization} header value for Basic authentication. */
     public String header() {
         byte[] pair = (user + ":" + password).getBytes(StandardCharsets.UTF_8);
         return "Basic " + Base64.getEncoder().encodeToString(pair);
     }
 
-    /** The user alone. */
+    /** Omits the password. */
     @Override
     public String toString() {
         return "Credentials[user=" + user + "]";

@@ -8,10 +8,10 @@ import java.util.Objects;
 import java.util.regex.Pattern;
 
 /**
- * One client URL of a member, such as {@code http://127.0.0.1:2379}. Immutable. Its host may be a name with an underscore, as
- * docker-compose gives them; {@link URI#getHost} is null then, so use {@link #host} and {@link #port}.
+ * A client URL of a member, such as {@code http://127.0.0.1:2379}. Immutable. The host may contain an underscore, as
+ * docker-compose names do. {@link URI#getHost} is null for those, so use {@link #host} and {@link #port}.
  *
- * @param uri scheme http or https, a host, and nothing behind the port; a final slash is dropped
+ * @param uri an http or https URL with nothing after the host and port; a trailing slash is dropped
  */
 public record Endpoint(URI uri) {
     private static final Pattern WITH_UNDERSCORE = Pattern.compile("[A-Za-z0-9.-]*_[A-Za-z0-9._-]*(:[0-9]{1,5})?");
@@ -39,15 +39,15 @@ public record Endpoint(URI uri) {
     }
 
     /**
-     * Reads one URL; without a scheme it is http.
+     * Parses a URL. The scheme defaults to http.
      *
-     * @throws IllegalArgumentException with a sentence for the user
+     * @throws IllegalArgumentException with a message for the user
      */
     public static Endpoint parse(String text) {
         return parse(text, false);
     }
 
-    /** The same; without a scheme it is https if TLS is configured. */
+    /** Parses a URL. The scheme defaults to https if TLS is configured, otherwise to http. */
     public static Endpoint parse(String text, boolean hasTls) {
         String url = text.strip();
         if (url.isEmpty()) {
@@ -61,15 +61,15 @@ public record Endpoint(URI uri) {
     }
 
     /**
-     * Reads URLs separated by commas; empty parts are passed over.
+     * Parses comma-separated URLs, skipping blank elements.
      *
-     * @throws IllegalArgumentException when one of them is none, or there is none at all
+     * @throws IllegalArgumentException if a URL is invalid or the list is empty
      */
     public static List<Endpoint> parseList(String text) {
         return parseList(text, false);
     }
 
-    /** The same; a URL without a scheme is https if TLS is configured. */
+    /** Parses comma-separated URLs. The scheme defaults to https if TLS is configured. */
     public static List<Endpoint> parseList(String text, boolean hasTls) {
         List<Endpoint> endpoints = Arrays.stream(text.split(","))
                 .filter(part -> !part.isBlank())
@@ -82,12 +82,12 @@ public record Endpoint(URI uri) {
         return endpoints;
     }
 
-    /** The host as it stands in the URL: a name, or an address, that of IPv6 in brackets. */
+    /** Returns the host name or address. An IPv6 address includes its brackets. */
     public String host() {
         return authority().substring(0, colon());
     }
 
-    /** The port; without one the scheme's. */
+    /** Returns the explicit port, or the scheme's default. */
     public int port() {
         String port = authority().substring(Math.min(colon() + 1, authority().length()));
         if (port.isEmpty()) {
@@ -96,17 +96,16 @@ public record Endpoint(URI uri) {
         return Integer.parseInt(port);
     }
 
-    /** The host with its port, where one is named. */
+    /** Returns the host, followed by the port if the URL specifies one. */
     public String authority() {
         return uri.getRawAuthority();
     }
 
-    /** Whether it is asked over TLS. */
     public boolean isSecure() {
         return "https".equalsIgnoreCase(uri.getScheme());
     }
 
-    /** The place behind the host. */
+    /** Returns the index in the authority at which the host ends. */
     private int colon() {
         int colon = authority().lastIndexOf(':');
         return colon > authority().lastIndexOf(']') ? colon : authority().length();

@@ -7,19 +7,19 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Asks one endpoint after the other until one answers, beginning with the one that answered last. A read moves on whenever an
- * endpoint gave no usable answer; a write only when it was surely not sent. Thread-safe.
+ * Tries endpoints in turn, starting with the one that last responded. A read fails over whenever an endpoint gives no
+ * usable response; a write only if it was definitely not sent. Thread-safe.
  */
 public final class EndpointRotation {
 
-    /** A question to an endpoint. */
+    /** A request that can be sent to any endpoint. */
     @FunctionalInterface
     public interface Question<T> {
         /**
-         * Asks the endpoint.
+         * Sends the request to one endpoint.
          *
-         * @throws NotSentException when nothing of a write has reached it
-         * @throws IOException when another endpoint may know better
+         * @throws NotSentException if the request definitely did not reach the endpoint
+         * @throws IOException if another endpoint might succeed
          */
         T ask(Endpoint endpoint) throws IOException, EtcdException, InterruptedException;
     }
@@ -29,9 +29,9 @@ public final class EndpointRotation {
     private volatile Endpoint preferred;
 
     /**
-     * Creates it for these endpoints.
+     * Starts with the first endpoint.
      *
-     * @param writing is asked before each write
+     * @param writing checked before each write
      */
     public EndpointRotation(List<Endpoint> endpoints, WriteRule writing) {
         this.writing = writing;
@@ -39,7 +39,7 @@ public final class EndpointRotation {
         this.preferred = endpoints.getFirst();
     }
 
-    /** Sets the endpoints for later questions. */
+    /** Sets the endpoints for later requests. */
     public void use(List<Endpoint> others) {
         endpoints = checked(others);
     }
@@ -57,11 +57,10 @@ public final class EndpointRotation {
     }
 
     /**
-     * Asks until there is an answer.
+     * Tries each endpoint until one responds.
      *
-     * @param isRead whether the question may be asked again although it may have been carried out
-     * @throws RefusedException with {@link ErrorCode#READ_ONLY} for a write that the connection does not allow: it is not
-     *     sent
+     * @param isRead whether the request may be retried even if it might have been executed
+     * @throws RefusedException with {@link ErrorCode#READ_ONLY}, without sending, for a write on a read-only connection
      */
     public <T> T ask(boolean isRead, Question<T> question) throws EtcdException, InterruptedException {
         if (!isRead && !writing.allowsWrites()) {
@@ -102,7 +101,7 @@ public final class EndpointRotation {
                 && Thread.currentThread().isInterrupted();
     }
 
-    /** Clears the thread's mark and makes the exception that stands for it. */
+    /** Clears the thread's interrupt status and returns the corresponding exception. */
     public static InterruptedException interruption(IOException e) {
         boolean marked = Thread.interrupted();
         InterruptedException interruption = new InterruptedException(marked ? "interrupted" : "interrupted during I/O");

@@ -1,6 +1,6 @@
 package io.e3fx.launcher.client;
 
-/** The numbers of the v2 API's errors that a caller may want to tell apart. */
+/** The v2 API error codes that callers need to distinguish. */
 public final class ErrorCode {
     public static final int KEY_NOT_FOUND = 100;
     public static final int COMPARE_FAILED = 101;
@@ -12,10 +12,10 @@ public final class ErrorCode {
     public static final int UNAUTHORIZED = 110;
     public static final int RAFT_INTERNAL = 300;
 
-    /** The asked waitIndex is older than the kept history: load the state anew. */
+    /** The requested waitIndex is older than the retained history, so the caller must reload. */
     public static final int EVENT_INDEX_CLEARED = 401;
 
-    /** No number of the API: the client itself refuses what would change something over a read-only connection. */
+    /** Not an API code: the client itself rejects writes on a read-only connection. */
     public static final int READ_ONLY = -1;
 
     private ErrorCode() {}

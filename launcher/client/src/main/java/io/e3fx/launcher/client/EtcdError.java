@@ -5,14 +5,12 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 
 /**
- * An error that a member answered, as it stood in the reply. Immutable.
+ * An error returned by a member. Immutable.
  *
- * @param httpStatus the status of the reply
- * @param errorCode one of {@link ErrorCode} or another number of the v2 API; absent for the errors of members and
- *     users, which have a message alone
+ * @param errorCode a v2 error code, see {@link ErrorCode}; absent for member and auth errors, which have only a message
  * @param message the error's fixed text, such as {@code Key not found}
- * @param cause what exactly, such as the key or {@code [given != actual]}
- * @param etcdIndex the cluster's index at that moment; 0 for malformed requests
+ * @param cause the details, such as the key or {@code [given != actual]}
+ * @param etcdIndex the cluster's index at the time of the error; 0 for malformed requests
  */
 public record EtcdError(
         int httpStatus, OptionalInt errorCode, String message, Optional<String> cause, OptionalLong etcdIndex) {
@@ -36,7 +34,7 @@ public record EtcdError(
             Optional.empty(),
             OptionalLong.empty());
 
-    /** Whether it has this number. */
+    /** Whether the error has the given code. */
     public boolean is(int code) {
         return errorCode.isPresent() && errorCode.getAsInt() == code;
     }
@@ -61,7 +59,10 @@ public record EtcdError(
         return is(ErrorCode.UNAUTHORIZED) && message.equals(V2_UNAUTHORIZED.message);
     }
 
-    /** For people: {@code 100: Key not found (/foo) [7]}, the form of etcdctl; without a number the message alone. */
+    /**
+     * Formats the error as etcdctl does: {@code 100: Key not found (/foo) [7]}. Without a code, returns only the
+     * message.
+     */
     @Override
     public String toString() {
         if (errorCode.isEmpty() || is(ErrorCode.READ_ONLY)) {

@@ -1,9 +1,6 @@
 package io.e3fx.launcher.client;
 
-/**
- * A request that was not answered with success. Its kinds say what the caller may conclude, so a {@code switch} over
- * them is complete.
- */
+/** A failed request. The sealed subclasses indicate whether it may have been applied and whether a retry is safe. */
 public abstract sealed class EtcdException extends Exception
         permits RefusedException, UnavailableException, OutcomeUnknownException, UnexpectedReplyException {
 

@@ -3,10 +3,9 @@ package io.e3fx.launcher.client;
 import java.util.Optional;
 
 /**
- * One change: the answer to a write, and what a watch delivers. Immutable.
+ * A change, as returned by a write or delivered by a watch. Immutable.
  *
- * @param action what was done
- * @param node the node afterwards; of a removal its key and indexes, without a value
- * @param prevNode the node before, when it was replaced, changed or removed; never with children
+ * @param node the node after the change; for a delete, only its key and indexes
+ * @param prevNode the previous node, without children, if one was replaced, updated or deleted
  */
 public record Event(Action action, KeyNode node, Optional<KeyNode> prevNode) {}

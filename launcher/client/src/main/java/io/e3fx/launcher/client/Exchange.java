@@ -6,14 +6,12 @@ import java.util.Optional;
 import java.util.OptionalInt;
 
 /**
- * One request and how it was answered. Immutable.
+ * A request and its outcome. Immutable.
  *
- * @param method the HTTP method
- * @param url the whole URL
- * @param body the body as it went out; it may hold the password of a user that was changed
- * @param duration until the head of the answer was there, or it was clear that none comes
- * @param status the HTTP status of the answer; absent when there was none
- * @param problem why there was none
+ * @param body the request body as sent; may contain a user's new password
+ * @param duration the time until the response headers arrived or the request failed
+ * @param status the HTTP status; absent if there was no response
+ * @param problem why there was no response
  */
 public record Exchange(
         String method,

@@ -28,7 +28,7 @@ public final class FailureText {
 
     private FailureText() {}
 
-    /** A failure in a few words, for people. */
+    /** Returns a short, human-readable description of a failure. */
     public static String of(Throwable failure) {
         for (Throwable t = failure; t != null; t = t.getCause()) {
             if (t instanceof UnresolvedAddressException || t instanceof UnknownHostException) {
@@ -75,7 +75,7 @@ public final class FailureText {
                 .anyMatch(cause -> text(cause).contains("Empty issuer DN"));
     }
 
-    /** Whether the connection ended before the answer did. */
+    /** Whether the connection was closed before the response was complete. */
     public static boolean isCut(Throwable failure) {
         String message = text(failure);
         return failure instanceof EOFException

@@ -10,7 +10,7 @@ import java.util.concurrent.Future;
 /** Polls members concurrently, so that a round takes one timeout however many of them are unreachable. */
 public final class FanOut {
 
-    /** Polls one member. Its result also stands for a member that does not respond. */
+    /** Polls one member. Must return a result even if the member does not respond. */
     @FunctionalInterface
     public interface Poll<M, T> {
         T of(M member) throws InterruptedException;
@@ -26,7 +26,7 @@ public final class FanOut {
         }
     }
 
-    /** The same on the caller's executor, whose shutdown counts as an interruption. */
+    /** Polls on the caller's executor, whose shutdown counts as an interruption. */
     public static <M, T> List<T> poll(ExecutorService executor, List<M> members, Poll<M, T> poll)
             throws InterruptedException {
         List<Callable<T>> requests = members.stream()

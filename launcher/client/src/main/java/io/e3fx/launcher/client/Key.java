@@ -34,7 +34,6 @@ public record Key(Bytes bytes, char separator, boolean isOwn) implements Compara
         }
     }
 
-    /** The key with these bytes. */
     public static Key of(Bytes bytes, char separator) {
         return new Key(bytes, separator, false);
     }
@@ -57,12 +56,11 @@ public record Key(Bytes bytes, char separator, boolean isOwn) implements Compara
         return of(Bytes.parse(isOpen ? text.substring(0, text.length() - 1) : text), separator);
     }
 
-    /** Whether this is {@link #ROOT}. */
     public boolean isRoot() {
         return bytes.isEmpty();
     }
 
-    /** What all keys in this directory begin with. */
+    /** Returns the prefix of all keys in this directory. */
     public Bytes prefix() {
         return isRoot() ? bytes : bytes.concat(Bytes.of(String.valueOf(separator)));
     }
@@ -91,7 +89,7 @@ public record Key(Bytes bytes, char separator, boolean isOwn) implements Compara
         return of((isRoot() ? Bytes.of(ROOT_TEXT) : prefix()).concat(Bytes.of(name)), separator);
     }
 
-    /** The child of a directory above this key that is this key or contains it. */
+    /** Returns the direct child of the given ancestor that equals or contains this key. */
     public Key childOf(Key directory) {
         int end = bytes.indexOf(separator, directory.bytes.size() + 1);
         if (end >= 0) {
@@ -128,9 +126,9 @@ public record Key(Bytes bytes, char separator, boolean isOwn) implements Compara
     }
 
     /**
-     * The key with the same name in another directory.
+     * Returns the key with the same name in another directory.
      *
-     * @param rootSeparator the separator of the target tree, which the root does not tell
+     * @param rootSeparator the separator of the target tree, used if the directory is the root
      */
     public Key in(Key directory, char rootSeparator) {
         if (!directory.isRoot()) {
@@ -141,7 +139,7 @@ public record Key(Bytes bytes, char separator, boolean isOwn) implements Compara
         return of(Bytes.of(front).concat(name()), rootSeparator);
     }
 
-    /** What this key, which is at or below the source, is called after the source was renamed to the target. */
+    /** Returns this key's path after renaming the source to the target. The key must be at or below the source. */
     public Key moved(Key source, Key target) {
         if (equals(source)) {
             return target;
@@ -161,7 +159,7 @@ public record Key(Bytes bytes, char separator, boolean isOwn) implements Compara
         return new Key(target.prefix().concat(rest.replace(separator, target.separator)), target.separator, isOwn);
     }
 
-    /** How a row of the tree names this key. No two children of a directory have the same label. */
+    /** Returns the label of this key in the tree, which is unique among its siblings. */
     public String label() {
         if (isOwn) {
             return "(" + parent().label() + ")";

@@ -13,7 +13,7 @@ public record KeyCount(long keys, Precision precision) {
         EXACT,
         /** The count stopped at a limit, or at a directory that the user may not read. */
         AT_LEAST,
-        /** It was exact, but the keyspace has changed since. */
+        /** The count was exact, but the keyspace has changed since. */
         OUTDATED
     }
 

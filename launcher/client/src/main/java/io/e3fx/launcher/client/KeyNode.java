@@ -6,19 +6,17 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A key or a directory as a member reported it. Immutable. The v2 API replaces bytes that are not valid UTF-8 by U+FFFD.
+ * A key or directory as reported by a member. Immutable. The v2 API replaces invalid UTF-8 with U+FFFD.
  *
- * @param key the key, or the name of the directory
- * @param value the value of a key; absent for directories and for the node of a removal
- * @param isDirectory whether it is a directory
- * @param expiration when the cluster removes it; absent when it stays
- * @param ttl what was left of its time when this was answered, whole seconds rounded up; absent when it stays, and
- *     also in the moment between running out and being removed
- * @param nodes the children that were listed; hidden ones (names beginning with {@code _}) never are
- * @param modRevision the revision of its last change, which v2 calls modifiedIndex; 0 for the root
- * @param createRevision the revision that created it, which v2 calls createdIndex; 0 for the root
- * @param lease the ID of its v3 lease; 0: none. A key with a lease expires even if its TTL was not read
- * @param version how often the v3 key was written since it was created; 0: unknown
+ * @param value absent for a directory and in a delete event
+ * @param expiration absent if the node does not expire
+ * @param ttl the remaining TTL at the time of the response, rounded up to seconds; absent if the node does not expire,
+ *     or has expired but is not deleted yet
+ * @param nodes the listed children, which exclude hidden ones (names beginning with {@code _})
+ * @param modRevision the revision of the last change, which v2 calls modifiedIndex; 0 for the root
+ * @param createRevision the revision of the creation, which v2 calls createdIndex; 0 for the root
+ * @param lease the v3 lease ID, or 0. A key with a lease expires even if its TTL was not read
+ * @param version the number of writes to the v3 key since its creation; 0 if unknown
  */
 public record KeyNode(
         Key key,
@@ -57,18 +55,18 @@ public record KeyNode(
         return new KeyNode(path, Optional.empty(), true, Optional.empty(), Optional.empty(), List.of(), 0, 0);
     }
 
-    /** The same entry at another place in the tree. */
+    /** Returns a copy with another key. */
     public KeyNode at(Key other) {
         return new KeyNode(
                 other, value, isDirectory, expiration, ttl, nodes, modRevision, createRevision, lease, version);
     }
 
-    /** Whether it is a key that the tree draws as a directory. */
+    /** Whether this is a marker key, which the tree displays as a directory. */
     public boolean isDirectoryMarker() {
         return value.filter(DIRECTORY_MARKER::equals).isPresent();
     }
 
-    /** Whether it has a lease or a TTL. */
+    /** Whether the node has a lease or a TTL. */
     public boolean expires() {
         return lease != 0 || expiration.isPresent();
     }
@@ -78,7 +76,7 @@ public record KeyNode(
         return ttl.filter(Duration::isPositive).or(() -> expiration.map(_ -> Duration.ofSeconds(1)));
     }
 
-    /** What a write in the same cluster needs to give a key this node's lease or TTL. */
+    /** Returns the TTL argument that gives a key in the same cluster this node's lease or remaining TTL. */
     public Ttl sameTtl() {
         return lease != 0 ? new Ttl.OnLease(lease) : remainingTtl().map(Ttl::of).orElse(Ttl.NONE);
     }

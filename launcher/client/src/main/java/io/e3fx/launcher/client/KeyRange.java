@@ -6,12 +6,11 @@ package io.e3fx.launcher.client;
  * @param end the first key after the range; empty if the range has no upper bound
  */
 public record KeyRange(Bytes from, Bytes end) {
-    /** Whether the key is in this range. */
     public boolean contains(Key key) {
         return key.bytes().compareTo(from) >= 0 && (end.isEmpty() || key.bytes().compareTo(end) < 0);
     }
 
-    /** Whether it has only the key {@link #from}. */
+    /** Whether the range contains only the key {@link #from}. */
     public boolean isSingleKey() {
         return end.equals(from.concat(Bytes.of(new byte[1])));
     }

@@ -6,29 +6,29 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A lease: a time to live that keys share. The cluster removes them when it ends. Immutable.
+ * A TTL shared by several keys, which the cluster deletes when the lease expires. Immutable.
  *
  * @param id never 0
- * @param granted its whole time, which begins anew with each renewal
- * @param expiration when it ends by this machine's clock, unless it is renewed; the cluster alone ends it
- * @param keyCount how many keys have it
- * @param keys their paths in order, the first {@link #MOST_KEYS} of them
+ * @param granted the full TTL, which restarts with each renewal
+ * @param expiration the expected expiry by the local clock; only the cluster expires a lease
+ * @param keyCount the number of attached keys
+ * @param keys the first {@link #MOST_KEYS} attached keys, in order
  */
 public record Lease(long id, Duration granted, Instant expiration, int keyCount, List<Key> keys) {
 
-    /** The most keys that are named. */
+    /** The maximum number of attached keys that are listed. */
     public static final int MOST_KEYS = 1000;
 
     public Lease {
         keys = List.copyOf(keys);
     }
 
-    /** An ID as etcdctl writes it: 16 digits in hex. */
+    /** Formats an ID as etcdctl does, with 16 hexadecimal digits. */
     public static String name(long id) {
         return String.format("%016x", id);
     }
 
-    /** The ID in this text; absent when it is none. */
+    /** Parses an ID of 16 hexadecimal digits; absent if the text is not one. */
     public static Optional<Long> id(String name) {
         return name.matches("[0-9a-f]{16}") ? Optional.of(Long.parseUnsignedLong(name, 16)) : Optional.empty();
     }

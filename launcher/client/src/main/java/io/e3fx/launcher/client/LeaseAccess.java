@@ -8,9 +8,9 @@ import java.util.Optional;
 public interface LeaseAccess {
 
     /**
-     * The IDs of all leases, in order.
+     * Returns the sorted IDs of all leases.
      *
-     * @throws UnexpectedReplyException with status 501 from members that can't list them: etcd does from 3.3 on
+     * @throws UnexpectedReplyException with status 501 if the member cannot list leases, as before etcd 3.3
      */
     List<Long> ids() throws EtcdException, InterruptedException;
 
@@ -25,16 +25,15 @@ public interface LeaseAccess {
     Optional<Lease> ofKey(Key key) throws EtcdException, InterruptedException;
 
     /**
-     * Grants a lease, without keys.
+     * Grants a lease and returns its ID.
      *
-     * @param time in whole seconds; the cluster makes a very short one longer
-     * @return its ID
+     * @param time the TTL in whole seconds; the cluster raises it to its minimum if necessary
      */
     long grant(Duration time) throws EtcdException, InterruptedException;
 
-    /** Renews a lease, and returns its whole time; zero when there is no such lease. */
+    /** Renews a lease and returns its full TTL; zero if the lease does not exist. */
     Duration renew(long id) throws EtcdException, InterruptedException;
 
-    /** Ends a lease and removes its keys. Does nothing when it has ended. */
+    /** Revokes a lease and deletes its keys. Does nothing if the lease no longer exists. */
     void revoke(long id) throws EtcdException, InterruptedException;
 }

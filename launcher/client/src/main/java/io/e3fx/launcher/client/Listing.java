@@ -1,15 +1,15 @@
 package io.e3fx.launcher.client;
 
-/** Takes the children of a directory as they come in. Called by the thread that asks, in the order of the answer. */
+/** Receives the children of a directory as they arrive. Called on the requesting thread, in response order. */
 public interface Listing {
 
     /**
-     * An answer begins. When an endpoint fails in the middle of one, another answer begins, and the earlier children do not
-     * count.
+     * Called when a response starts. Called again after a failover, in which case the earlier children must be
+     * discarded.
      */
     void begin();
 
-    /** One child; of a directory without what is below it. */
+    /** Receives one child. A directory does not include its own children. */
     void child(KeyNode child);
 
     /** A part of the listed keys that the user may not read, so keys may exist in it. Only a {@link SubtreeListing} reports it. */
@@ -24,15 +24,14 @@ public interface Listing {
     }
 
     /**
-     * Whether it matters how long this key has left, if values are wanted: an API may have to ask for that key by key, and then hands the key over
-     * without it.
+     * Whether to fetch this key's TTL, which may cost an extra request per key. Applies only if values are wanted.
      *
-     * @param child the key, its time not known yet
+     * @param child the key, still without its TTL
      */
     default boolean wantsTime(KeyNode child) {
         return true;
     }
 
-    /** So many bytes of this answer have come by now. */
+    /** Reports the number of bytes of the current response received so far. */
     void received(long bytes);
 }

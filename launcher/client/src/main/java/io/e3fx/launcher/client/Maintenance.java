@@ -5,17 +5,16 @@ import java.util.List;
 import java.util.OptionalLong;
 
 /**
- * Reads and maintains the data of members. Thread-safe; blocks as {@link ClusterClient} does. While authentication is on,
- * users without the role root are refused with {@link ErrorCode#UNAUTHORIZED}.
+ * Maintenance operations on members. Thread-safe; blocks as {@link ClusterClient} does. While authentication is
+ * enabled, users without the root role are rejected with {@link ErrorCode#UNAUTHORIZED}.
  */
 public interface Maintenance {
 
     /** An alarm, which stays until it is disarmed. */
     record Alarm(String memberId, Kind kind) {
 
-        /** The problem. */
         public enum Kind {
-            /** The data has reached the quota: nothing is written any more. */
+            /** The database has reached its quota, so writes are rejected. */
             NOSPACE,
             /** The member's data differs from that of the others. */
             CORRUPT
@@ -23,13 +22,12 @@ public interface Maintenance {
     }
 
     /**
-     * The state of a member's data. Immutable.
+     * The status of a member's database. Immutable.
      *
-     * @param version of its program
-     * @param bytes the size of its database
-     * @param bytesInUse the part that holds data; the rest is free for new data, and {@link #defragment} gives it back
-     * @param quotaBytes how large the database may become; absent where the member doesn't tell, as before etcd 3.6
-     * @param isLearner whether it has no vote yet
+     * @param version the server version
+     * @param bytes the allocated size of the database
+     * @param bytesInUse the part that holds data; the rest is reusable, and {@link #defragment} releases it
+     * @param quotaBytes the maximum size; absent if the member does not report it, as before etcd 3.6
      * @param alarms the alarms of all members
      */
     record Status(
@@ -45,19 +43,18 @@ public interface Maintenance {
         }
     }
 
-    /** Takes a database as it comes in. */
+    /** Receives a snapshot in chunks. */
     @FunctionalInterface
     interface Parts {
         /**
-         * Takes what comes next.
+         * Receives the next chunk.
          *
-         * @param remainingBytes how much is still to come, but for a few at the end
-         * @return whether more is wanted
+         * @param remainingBytes the number of bytes still to come, excluding a short trailer
+         * @return whether to continue
          */
         boolean take(byte[] part, long remainingBytes) throws IOException;
     }
 
-    /** Asks a member. */
     Status status(Endpoint member) throws EtcdException, InterruptedException;
 
     /** The cluster's revision, by a linearizable read; absent if no quorum responds. */
@@ -67,9 +64,9 @@ public interface Maintenance {
     void catchUp(Endpoint member) throws EtcdException, InterruptedException;
 
     /**
-     * Forgets earlier versions of keys before this index, and deleted keys. The version of each key at that index stays.
+     * Discards superseded versions and deleted keys before the given revision, which itself stays readable.
      *
-     * @throws RefusedException with {@link ErrorCode#EVENT_INDEX_CLEARED} when that was done already
+     * @throws RefusedException with {@link ErrorCode#EVENT_INDEX_CLEARED} if the revision is already compacted
      */
     void compact(long index) throws EtcdException, InterruptedException;
 
@@ -82,25 +79,27 @@ public interface Maintenance {
     /** Fails if auth is enabled and the user lacks the root role. etcd lets any user compact, but only root defragment. */
     void requireRoot() throws EtcdException, InterruptedException;
 
-    /** Gives back what a member's database has free. The member may answer nothing else until that is done, which may take minutes. */
+    /**
+     * Releases the free space in a member's database. This may take minutes, during which the member may not respond.
+     */
     void defragment(Endpoint member) throws EtcdException, InterruptedException;
 
-    /** Ends an alarm; it comes back where its cause is still there. */
+    /** Disarms an alarm. It is raised again if its cause persists. */
     void disarm(Alarm alarm) throws EtcdException, InterruptedException;
 
     /**
-     * Lets another member lead.
+     * Transfers leadership.
      *
-     * @param leader the member that leads now
+     * @param leader the current leader
      * @param memberId the ID of the new leader
      */
     void moveLeader(Endpoint leader, String memberId) throws EtcdException, InterruptedException;
 
     /**
-     * Reads a member's whole database. All parts together are a file as {@code etcdctl snapshot save} writes it.
+     * Streams a member's database in the file format of {@code etcdctl snapshot save}.
      *
-     * @throws IOException of {@code parts}
-     * @throws UnexpectedReplyException with status 501 when the member has no such file
+     * @throws IOException if {@code parts} throws it
+     * @throws UnexpectedReplyException with status 501 if the member does not support snapshots
      */
     void snapshot(Endpoint member, Parts parts) throws EtcdException, IOException, InterruptedException;
 }

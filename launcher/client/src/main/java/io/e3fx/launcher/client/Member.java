@@ -4,13 +4,12 @@ import java.net.URI;
 import java.util.List;
 
 /**
- * A member of the cluster as the cluster lists it. Immutable.
+ * An entry of the cluster's member list. Immutable.
  *
  * @param id hexadecimal, without leading zeros
- * @param name its name; empty when it never started
- * @param peerUrls its URLs for the other members
- * @param clientUrls its URLs for clients; empty when it never started
- * @param isLearner whether it has no vote; the v2 API does not report that
+ * @param name empty if the member has never started
+ * @param clientUrls empty if the member has never started
+ * @param isLearner always false in the v2 API, which does not report learners
  */
 public record Member(String id, String name, List<URI> peerUrls, List<URI> clientUrls, boolean isLearner) {
 
@@ -24,7 +23,7 @@ public record Member(String id, String name, List<URI> peerUrls, List<URI> clien
         this(id, name, peerUrls, clientUrls, false);
     }
 
-    /** Whether it was added but has not told its name yet. */
+    /** Whether the member was added but has not published its name yet. */
     public boolean isUnstarted() {
         return name.isEmpty();
     }

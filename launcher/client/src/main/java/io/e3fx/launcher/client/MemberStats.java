@@ -4,15 +4,13 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * The statistics of one member about itself ({@code /v2/stats/self}). Immutable. Without a quorum it may be out of date.
+ * A member's own statistics ({@code /v2/stats/self}), which may be stale without a quorum. Immutable.
  *
  * @param id hexadecimal, without leading zeros
- * @param name its name
- * @param role its part in consensus
- * @param startTime when its process started
- * @param leaderId the ID of the member it follows, or its own; absent when it knows no leader
- * @param leaderSince since when it knows that leader
- * @param status its database and the alarms; absent in the v2 API, and for users who may not call Status
+ * @param startTime when the member's process started
+ * @param leaderId absent if the member knows no leader
+ * @param leaderSince when the member learned of that leader
+ * @param status the database status and alarms; absent in the v2 API, and for users who may not call Status
  */
 public record MemberStats(
         String id,
@@ -34,13 +32,13 @@ public record MemberStats(
         this(id, name, role, startTime, leaderId, leaderSince, Optional.empty());
     }
 
-    /** A member's part in consensus. */
+    /** A member's Raft role. */
     public enum Role {
         LEADER,
         FOLLOWER,
-        /** Asks for votes, also in the round before a real election. */
+        /** A candidate or pre-candidate. */
         CANDIDATE,
-        /** It answers, and tells its part to root alone: etcd 3.5.28 to 3.5.30, and 3.6 for a time. */
+        /** The member reveals its role only to root, as etcd 3.5.28 to 3.5.30 and some 3.6 releases do. */
         UNTOLD
     }
 }

@@ -31,12 +31,13 @@ public record Mutation(List<Group> groups) {
             }
         }
 
-        /** A group of these writes. */
         public static Group of(Write... writes) {
             return new Group(List.of(writes));
         }
 
-        /** Whether it only creates or removes empty directories, which needs no request where directories are prefixes. */
+        /**
+         * Whether the group only creates or removes empty directories, which is a no-op where directories are prefixes.
+         */
         public boolean isImpliedByKeys() {
             return writes.stream()
                     .allMatch(write -> write instanceof Write.DeleteDirectory

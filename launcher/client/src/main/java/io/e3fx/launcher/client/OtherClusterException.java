@@ -2,7 +2,7 @@ package io.e3fx.launcher.client;
 
 import java.io.IOException;
 
-/** Another cluster answered than the one of this connection. */
+/** The response came from a cluster other than the one that the connection is pinned to. */
 public final class OtherClusterException extends IOException {
 
     private static final long serialVersionUID = 1L;

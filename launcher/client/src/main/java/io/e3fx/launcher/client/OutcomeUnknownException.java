@@ -3,10 +3,7 @@ package io.e3fx.launcher.client;
 import java.util.Optional;
 import java.util.OptionalInt;
 
-/**
- * The outcome of a write is not known: it may have happened, or may still happen. It was not repeated; read the key again
- * before deciding.
- */
+/** The outcome of a write is unknown: it may have been applied, or may still be. Read the key before retrying. */
 public final class OutcomeUnknownException extends EtcdException {
 
     private static final long serialVersionUID = 1L;
@@ -20,19 +17,19 @@ public final class OutcomeUnknownException extends EtcdException {
         this.error = Optional.empty();
     }
 
-    /** The member answered that it can not tell. */
+    /** Creates an exception for a server error that leaves the outcome open. */
     public OutcomeUnknownException(Endpoint endpoint, EtcdError error) {
         super(endpoint + ": " + error);
         this.attempt = new Attempt(endpoint, Attempt.Kind.FAULT, error.toString(), OptionalInt.of(error.httpStatus()));
         this.error = Optional.of(error);
     }
 
-    /** The endpoint that took the request, and the failure. */
+    /** Returns the endpoint that received the request, and the failure. */
     public Attempt attempt() {
         return attempt;
     }
 
-    /** The member's own words when it answered: error 300, the cluster has no quorum. */
+    /** Returns the member's error if it responded, such as error 300 when the cluster has no quorum. */
     public Optional<EtcdError> error() {
         return error;
     }

@@ -22,7 +22,7 @@ final class Quoting {
 
     private Quoting() {}
 
-    /** Whether the text can be told from all others without quotes. */
+    /** Whether the text is unambiguous without quotes. */
     static boolean isPlain(String text) {
         return !text.startsWith("\"")
                 && !text.startsWith(" ")
@@ -46,7 +46,7 @@ final class Quoting {
 
     static String quoted(byte[] bytes) {
         return GoFormat.quoted(bytes, text -> {
-            // Text that is not in NFC looks like the text that is.
+            // Text that is not in NFC looks identical to its NFC form, so it must be escaped.
             boolean isNormalized = Normalizer.isNormalized(text, Normalizer.Form.NFC);
             return text.codePoints()
                     .mapToObj(codePoint -> escaped(codePoint, isNormalized))

@@ -5,16 +5,14 @@ import java.util.OptionalLong;
 import java.util.function.Function;
 
 /**
- * The answer of a member, with its headers. Immutable.
+ * A member's response with its headers. Immutable.
  *
- * @param value the answer
- * @param etcdIndex X-Etcd-Index: the index of the newest change of the whole keyspace when this was answered; for a watch:
- *     when it began
- * @param raftIndex X-Raft-Index: the last entry that the answering member has applied
- * @param raftTerm X-Raft-Term of the answering member
- * @param clusterId X-Etcd-Cluster-Id, lower-case hexadecimal
- * @param endpoint the URL that answered
- * @param <T> the type of the answer
+ * @param etcdIndex X-Etcd-Index: the index of the newest change in the keyspace at the time of the response, or at the
+ *     start of a watch
+ * @param raftIndex X-Raft-Index: the last entry that the member has applied
+ * @param raftTerm X-Raft-Term: the member's current term
+ * @param clusterId X-Etcd-Cluster-Id, in lower-case hexadecimal
+ * @param endpoint the endpoint that responded
  */
 public record Reply<T>(
         T value,
@@ -24,7 +22,6 @@ public record Reply<T>(
         Optional<String> clusterId,
         Endpoint endpoint) {
 
-    /** The same headers around another value. */
     public <R> Reply<R> map(Function<? super T, ? extends R> change) {
         return new Reply<>(change.apply(value), etcdIndex, raftIndex, raftTerm, clusterId, endpoint);
     }

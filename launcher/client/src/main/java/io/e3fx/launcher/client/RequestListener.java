@@ -4,8 +4,8 @@ import java.net.URI;
 import java.util.Optional;
 
 /**
- * Hears of each request, and of each repetition, before it is sent and again when its answer begins or will not come. Called
- * on the thread that asks. Thread-safe.
+ * Notified before each request or retry is sent, and again when its response starts or it fails. Called on the
+ * requesting thread. Thread-safe.
  */
 @FunctionalInterface
 public interface RequestListener {
@@ -14,14 +14,12 @@ public interface RequestListener {
     RequestListener NONE = (_, _, _) -> {};
 
     /**
-     * One request. Credentials are not part of it.
+     * Called before a request is sent. The connection's credentials are not included.
      *
-     * @param method the HTTP method
-     * @param url the whole URL
-     * @param body the body as it goes out; it may hold the password of a user that is being changed
+     * @param body the body as sent; may contain a user's new password
      */
     void sending(String method, URI url, Optional<String> body);
 
-    /** The same request has ended, or its answer has begun: that of a watch may go on. */
+    /** Called when the request fails or its response starts. A watch response may continue afterwards. */
     default void ended(Exchange exchange) {}
 }

@@ -13,10 +13,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Retries {
 
-    /** A request. */
     @FunctionalInterface
     public interface Call<T> {
-        /** Sends it and waits for the response. */
+        /** Sends the request and waits for the response. */
         T call() throws EtcdException, InterruptedException;
     }
 
@@ -71,9 +70,10 @@ public final class Retries {
     /**
      * Sends a write.
      *
-     * @param isApplied tells a response that reports success from one that reports a conflict
+     * @param isApplied distinguishes a successful response from a conflict
      * @param lookup reads the result of an earlier attempt; absent if none has been applied so far
-     * @param isGuarded whether a second attempt is rejected once the first was applied; if not, none is made
+     * @param isGuarded whether a second attempt is rejected once the first was applied; an unguarded write is never
+     *     resent
      * @throws OutcomeUnknownException if the outcome could not be resolved in time
      */
     public <T> T write(Call<T> write, Predicate<T> isApplied, Call<Optional<T>> lookup, boolean isGuarded)

@@ -3,14 +3,14 @@ package io.e3fx.launcher.client;
 import java.util.List;
 
 /**
- * A role: what its users may do. Immutable.
+ * A role and its permissions. Immutable.
  *
- * @param name its name; {@link #ROOT} allows everything, whatever its permissions
- * @param permissions at most one for the same keys
+ * @param name the role {@link #ROOT} allows everything, regardless of its permissions
+ * @param permissions at most one per set of keys
  */
 public record Role(String name, List<Permission> permissions) {
 
-    /** The role that allows everything, and the user who always has it while authentication is on. */
+    /** The name of the superuser role, and of the user that must have it while authentication is enabled. */
     public static final String ROOT = "root";
 
     public Role {

@@ -2,7 +2,7 @@ package io.e3fx.launcher.client;
 
 import java.io.IOException;
 
-/** A member answered that it could not serve: a status of 500 or more. */
+/** A member responded with a server error: HTTP status 500 or above. */
 public final class ServerFaultException extends IOException {
 
     private static final long serialVersionUID = 1L;
@@ -10,19 +10,19 @@ public final class ServerFaultException extends IOException {
     private final int status;
     private final boolean lacksQuorum;
 
-    /** With an answer that is not in the words of the API. */
+    /** Creates an exception for a response that is not an etcd API error. */
     public ServerFaultException(int status, String problem) {
         super(problem);
         this.status = status;
         this.lacksQuorum = false;
     }
 
-    /** In the words of the API. */
+    /** Creates an exception for an etcd API error. */
     public ServerFaultException(EtcdError error) {
         this(error, error.toString());
     }
 
-    /** The same with another message, for the v3 API, which has no error codes to show. */
+    /** Uses a custom message, for the v3 API, which has no error codes to show. */
     public ServerFaultException(EtcdError error, String problem) {
         super(problem);
         this.status = error.httpStatus();
@@ -33,7 +33,6 @@ public final class ServerFaultException extends IOException {
         return status;
     }
 
-    /** Whether it says that the cluster could not decide. */
     boolean lacksQuorum() {
         return lacksQuorum;
     }

@@ -9,13 +9,13 @@ import java.util.List;
 public interface SubtreeListing {
 
     /**
-     * Hands over all keys below a directory, and each directory before what is in it, as they were at one moment; when the
-     * cluster compacts that moment meanwhile, the rest is newer.
+     * Streams all keys below a directory at one revision, with each directory before its contents. If that revision is
+     * compacted meanwhile, the remaining keys come from a newer one.
      */
     void listAll(Key directory, Listing listing) throws EtcdException, InterruptedException;
 
     /**
-     * The same for a key or a directory, including the key that has the directory's name.
+     * Streams a key or a subtree, including the key that has the directory's name.
      *
      * @throws RefusedException with {@link ErrorCode#KEY_NOT_FOUND} if there is no such key and none below it
      */
@@ -25,11 +25,11 @@ public interface SubtreeListing {
     List<KeyRange> unreadable() throws EtcdException, InterruptedException;
 
     /**
-     * Hands over the selected keys and all keys below the selected directories, but no directories.
+     * Streams the selected keys and all keys below the selected directories, but no directories.
      *
      * @return the revision at which all of them were read
-     * @throws RefusedException with {@link ErrorCode#EVENT_INDEX_CLEARED} if that revision is compacted meanwhile, or {@link
-     *     ErrorCode#KEY_NOT_FOUND} if a selected key does not exist
+     * @throws RefusedException with {@link ErrorCode#EVENT_INDEX_CLEARED} if that revision is compacted meanwhile, or
+     *     {@link ErrorCode#KEY_NOT_FOUND} if a selected key does not exist
      */
     long listAtOneRevision(List<Key> selection, Listing listing) throws EtcdException, InterruptedException;
 }

@@ -8,39 +8,38 @@ import java.util.function.Consumer;
 /** A keyspace with transactions and readable revisions. Thread-safe; blocks as {@link ClusterClient} does. */
 public interface Transactional {
 
-    /** What became of one write of a mutation. */
+    /** The outcome of one write of a mutation. */
     sealed interface Outcome {
 
         /** The index of the write's group in the mutation. */
         int groupIndex();
 
-        /** The write. */
         Write write();
 
-        /** It was applied, together with the rest of its group. */
+        /** The write was applied, together with the rest of its group. */
         record Applied(int groupIndex, Write write, Reply<Event> reply) implements Outcome {}
 
         /**
-         * Its guard did not hold, so nothing of its group was applied.
+         * The write's guard failed, so no write of its group was applied.
          *
          * @param current the key as the transaction found it; absent if it does not exist
          */
         record Conflict(int groupIndex, Write write, Optional<KeyNode> current) implements Outcome {}
 
-        /** Its group failed; reported for the first write only. */
+        /** The group failed. Reported only for its first write. */
         record Failed(int groupIndex, Write write, EtcdException failure) implements Outcome {}
     }
 
     /** The keys that one revision changed. */
     sealed interface Changes {
 
-        /** All of them, with their previous values and leases. */
+        /** All changes, with the previous values and leases. */
         record Complete(List<Event> events) implements Changes {}
 
         /**
-         * They exceed the bounds, or could not be read.
+         * The changes exceed the bounds or could not be read.
          *
-         * @param action what was done to the first key or range
+         * @param action the operation on the first key or range
          * @param key that key, or the start of that range
          */
         record Incomplete(Action action, Key key, boolean isTooLarge) implements Changes {}

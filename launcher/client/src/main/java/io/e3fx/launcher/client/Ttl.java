@@ -3,22 +3,21 @@ package io.e3fx.launcher.client;
 import java.time.Duration;
 import java.util.Optional;
 
-/** The time to live of a written key or directory. Immutable. */
+/** The TTL or lease that a write gives a key or directory. Immutable. */
 public sealed interface Ttl {
 
-    /** No time to live: it also ends an earlier one. */
+    /** No expiry. Removes any existing TTL. */
     Ttl NONE = new Forever();
 
-    /** A time that begins when a member takes the request. */
+    /** Returns a TTL, rounded up to seconds, that starts when a member accepts the request. */
     static Ttl of(Duration duration) {
         Duration roundedUp = duration.plusNanos(999_999_999);
         return new Seconds(roundedUp.toSeconds());
     }
 
-    /** The time for an API that cannot leave it unchanged; absent for ever. */
+    /** Returns the explicit TTL to send to an API that cannot preserve the current one; absent if there is none. */
     Optional<Seconds> time();
 
-    /** No end. */
     record Forever() implements Ttl {
         @Override
         public Optional<Seconds> time() {
@@ -27,9 +26,9 @@ public sealed interface Ttl {
     }
 
     /**
-     * The time stays as it is. An API that cannot do that gets the time that was left.
+     * Preserves the current TTL. If the API cannot do that, the remaining TTL is sent instead.
      *
-     * @param left the time that was left; absent for ever
+     * @param left the remaining TTL; absent if the key does not expire
      */
     record Unchanged(Optional<Seconds> left) implements Ttl {
         @Override
@@ -38,11 +37,7 @@ public sealed interface Ttl {
         }
     }
 
-    /**
-     * The time of an existing lease, in the v3 API.
-     *
-     * @param lease its ID
-     */
+    /** Attaches the key to the existing v3 lease with this ID. */
     record OnLease(long lease) implements Ttl {
         @Override
         public Optional<Seconds> time() {
@@ -50,11 +45,7 @@ public sealed interface Ttl {
         }
     }
 
-    /**
-     * The lease that a deleted key had, or no TTL if that lease no longer exists.
-     *
-     * @param lease its ID
-     */
+    /** Reattaches a deleted key to its former lease, or sets no TTL if that lease no longer exists. */
     record FormerLease(long lease) implements Ttl {
         @Override
         public Optional<Seconds> time() {
@@ -75,9 +66,9 @@ public sealed interface Ttl {
     }
 
     /**
-     * A number of seconds.
+     * A TTL in seconds.
      *
-     * @param seconds 0 or more; 0 is gone at the cluster's next look, within half a second
+     * @param seconds not negative; with 0, the key expires at the cluster's next check, within half a second
      */
     record Seconds(long seconds) implements Ttl {
         public Seconds {

@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * No endpoint gave an answer, and surely nothing was changed: asking again is safe. A read was tried at every endpoint; for a
- * write there was no connection to any.
+ * No endpoint gave a usable response. Nothing was changed, so a retry is safe: a read failed at every endpoint, or a
+ * write could not be sent to any.
  */
 public final class UnavailableException extends EtcdException {
 
@@ -13,7 +13,6 @@ public final class UnavailableException extends EtcdException {
 
     private final transient List<Attempt> attempts;
 
-    /** After these attempts. */
     public UnavailableException(List<Attempt> attempts, Throwable cause) {
         super(attempts.stream().map(Attempt::toString).collect(Collectors.joining("; ")), cause);
         this.attempts = List.copyOf(attempts);

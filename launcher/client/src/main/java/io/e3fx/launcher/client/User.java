@@ -5,8 +5,8 @@ import java.util.List;
 /**
  * A user of the cluster. Immutable.
  *
- * @param name its name; {@code root} may do everything
- * @param roles the names of its roles, sorted; in a list of users without those that do not exist any more
+ * @param name the user {@code root} has all permissions
+ * @param roles the sorted role names; a user listing omits roles that no longer exist
  */
 public record User(String name, List<String> roles) {
 

@@ -3,20 +3,18 @@ package io.e3fx.launcher.client;
 import java.util.OptionalLong;
 
 /**
- * What to watch. Immutable. The key need not exist.
+ * The parameters of a watch. Immutable.
  *
- * @param key the key or directory
- * @param scope the key alone or everything below it too
- * @param waitIndex the first index that counts, in the past (the last 1000 events are kept) or the future; absent: from
- *     now on
+ * @param key the key or directory, which need not exist
+ * @param waitIndex the first index to report, either past (the last 1000 events are retained) or future; absent to
+ *     start now
  */
 public record Watch(Key key, Scope scope, OptionalLong waitIndex) {
 
-    /** How far a watch reaches. */
     public enum Scope {
         /** This key, and the removal of a directory above it. */
         KEY,
-        /** This key and all below it, except hidden ones. */
+        /** The key and all its descendants, except hidden ones. */
         SUBTREE
     }
 
@@ -26,17 +24,17 @@ public record Watch(Key key, Scope scope, OptionalLong waitIndex) {
         }
     }
 
-    /** One key, from now on. */
+    /** Watches one key, starting now. */
     public static Watch key(Key key) {
         return new Watch(key, Scope.KEY, OptionalLong.empty());
     }
 
-    /** A directory with all below it, from now on. */
+    /** Watches a directory recursively, starting now. */
     public static Watch subtree(Key key) {
         return new Watch(key, Scope.SUBTREE, OptionalLong.empty());
     }
 
-    /** The same, beginning with the event of this index. */
+    /** Returns a copy that starts at the given index. */
     public Watch from(long waitIndex) {
         return new Watch(key, scope, OptionalLong.of(waitIndex));
     }

@@ -6,15 +6,15 @@ import java.util.OptionalLong;
 import java.util.function.Consumer;
 
 /**
- * A watch that stays open and delivers event after event. {@link #next()} is for one thread; {@link #close()} may be
- * called by any, and ends a waiting {@code next()} at once.
+ * An open watch that streams events. Only one thread may call {@link #next()}. Any thread may call {@link #close()},
+ * which immediately unblocks {@code next()}.
  *
- * <p>A stream that was asked for a waitIndex in the past stops after one event, although it stays open (a habit of the
- * v2 API): catch up with {@link V2Client#poll} and let streams begin now.
+ * <p>A v2 stream with a waitIndex in the past stays open but stalls after one event. Catch up with {@link
+ * V2Client#poll}, and start streams at the current index.
  */
 public interface WatchStream extends AutoCloseable {
 
-    /** The headers of the answer; their {@code etcdIndex} is the last index that this stream will not show. */
+    /** Returns the response headers. The stream delivers the events after their {@code etcdIndex}. */
     Reply<Watch> start();
 
     /**
@@ -32,9 +32,9 @@ public interface WatchStream extends AutoCloseable {
     /**
      * Waits for the next event.
      *
-     * @return absent when the stream has ended: it was closed here, or the member ended it
-     * @throws UnavailableException when the connection broke
-     * @throws InterruptedException when the waiting thread was interrupted; the stream is then closed
+     * @return absent if the client or the member has closed the stream
+     * @throws UnavailableException if the connection broke
+     * @throws InterruptedException if the waiting thread was interrupted, which also closes the stream
      */
     Optional<Event> next() throws EtcdException, InterruptedException;
 
@@ -46,7 +46,6 @@ public interface WatchStream extends AutoCloseable {
         return OptionalLong.empty();
     }
 
-    /** Ends the watch. */
     @Override
     void close();
 }

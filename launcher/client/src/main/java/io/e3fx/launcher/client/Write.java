@@ -3,23 +3,22 @@ package io.e3fx.launcher.client;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** One request that changes keys: everything that the v2 API can do to them. Immutable. */
+/** A request that changes keys. Covers all write operations of the v2 API. Immutable. */
 public sealed interface Write {
 
-    /** The key that it is sent to. */
     Key key();
 
-    /** What the key shall hold; nothing where the request has no value. */
+    /** Returns the value to write; empty if the request has none. */
     default Bytes value() {
         return Bytes.EMPTY;
     }
 
-    /** The TTL or lease that it sets; none where the request has no TTL. */
+    /** Returns the TTL or lease to set, which defaults to no expiry. */
     default Ttl ttl() {
         return Ttl.NONE;
     }
 
-    /** Whether sending it twice is safe: the second request is rejected, or changes nothing more. */
+    /** Whether the write can safely be sent twice, because the second request is rejected or has no further effect. */
     default boolean isGuarded() {
         return switch (this) {
             case Create _, CreateDirectory _, Swap _, DeleteIf _, DeleteDirectory _, UpdateDirectory _ -> true;
@@ -29,52 +28,52 @@ public sealed interface Write {
         };
     }
 
-    /** Makes or replaces a key, whatever was there; not a directory. */
+    /** Creates or replaces a key unconditionally. Cannot replace a directory. */
     record Set(Key key, Bytes value, Ttl ttl) implements Write {}
 
-    /** Makes a key that must not exist yet. */
+    /** Creates a key that must not exist yet. */
     record Create(Key key, Bytes value, Ttl ttl) implements Write {}
 
     /** Changes a key that must exist. */
     record Update(Key key, Bytes value, Ttl ttl) implements Write {}
 
-    /** Changes a key for which the condition holds; without a time to live it becomes permanent. */
+    /** Updates a key if the condition holds. Without a TTL, the key becomes permanent. */
     record Swap(Key key, Bytes value, Ttl ttl, Condition condition) implements Write {}
 
     /**
-     * Makes a key in a directory, whose name is the cluster's next index.
+     * Creates a key in a directory, named after the cluster's next index.
      *
      * @param key the directory
      */
     record CreateInOrder(Key key, Bytes value, Ttl ttl) implements Write {}
 
     /**
-     * Gives a key or directory a new time and leaves its value; watchers hear nothing.
+     * Sets a new TTL without changing the value or notifying watchers.
      *
-     * @param condition what must hold; directories take none
+     * @param condition not supported for directories
      */
     record Refresh(Key key, Ttl.Seconds ttl, Optional<Condition> condition) implements Write {}
 
-    /** Makes a directory that must not exist yet. */
+    /** Creates a directory that must not exist yet. */
     record CreateDirectory(Key key, Ttl ttl) implements Write {}
 
-    /** Makes a directory, also in the place of a key. */
+    /** Creates a directory, replacing any key with that name. */
     record SetDirectory(Key key, Ttl ttl) implements Write {}
 
-    /** Gives a directory a time to live, or takes it away. */
+    /** Sets or removes the TTL of a directory. */
     record UpdateDirectory(Key key, Ttl ttl) implements Write {}
 
-    /** Removes a key, whatever it is now. */
+    /** Deletes a key unconditionally. */
     record Delete(Key key) implements Write {}
 
-    /** Removes a key for which the condition holds. */
+    /** Deletes a key if the condition holds. */
     record DeleteIf(Key key, Condition condition) implements Write {}
 
-    /** Removes a directory that has nothing in it, hidden or not. */
+    /** Deletes an empty directory. Hidden keys count as content. */
     record DeleteDirectory(Key key) implements Write {}
 
     /**
-     * Removes a directory with all below it, hidden or not.
+     * Deletes a directory recursively, including hidden keys.
      *
      * @param maxRevision v3 only: nothing is deleted if any of the keys was created or modified after this revision
      */

@@ -1,4 +1,4 @@
-/** A Java client of etcd: the values that both APIs share, and the search for a member that answers. */
+/** A Java client for etcd: the types that both APIs share, and endpoint failover. */
 @NullMarked
 package io.e3fx.launcher.client;
 

@@ -80,7 +80,7 @@ class RetriesTest {
         assertThatThrownBy(() -> write(TASK, true, noSpace, NOT_FOUND)).isSameAs(noSpace);
     }
 
-    /** Attempts and lookups take their results from the script, and there must be no further one. */
+    /** Runs a write whose attempts and lookups take their results from the script. Any further call fails the test. */
     private static String write(Retries retries, boolean isGuarded, Object... script) throws Exception {
         Deque<Object> results = new ArrayDeque<>(List.of(script));
         Retries.Call<String> next = () -> {

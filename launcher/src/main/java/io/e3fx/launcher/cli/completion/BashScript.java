@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** The script for bash, also for version 3.2, which has no way to ask for files. Immutable. */
+/** The completion script for bash. It also works in bash 3.2, which cannot switch to file name completion. */
 record BashScript(Completion completion) {
 
     List<String> lines() {

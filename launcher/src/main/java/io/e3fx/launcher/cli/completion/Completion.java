@@ -17,25 +17,24 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
 /**
- * A script with which a shell completes commands, options, fixed words, and the names of clusters and members. All scripts
- * find the command among the typed words, and offer its options and words; they read names from the clusters' files.
+ * Generates shell scripts that complete commands, options, enum values, cluster names and member names. Each script
+ * determines the subcommand from the words typed so far, and reads the names from the clusters' files.
  */
 public final class Completion {
 
-    /** The shell of a script. */
     public enum Shell {
         BASH,
         ZSH,
         FISH
     }
 
-    /** Says which cluster's members are meant. */
+    /** The options that select the cluster whose member names are completed. */
     static final List<String> CLUSTER_OPTIONS = List.of("-c", "--cluster");
 
-    /** The commands whose operands and option values may be files; those of the other commands are not. */
+    /** The commands for which every operand and option value is completed as a file name. */
     private static final List<String> ETCDCTL = List.of("ctl", "etcdctl");
 
-    /** The word of help texts for the name of a cluster. */
+    /** The parameter label that denotes a cluster name. */
     private static final String CLUSTER_LABEL = "NAME";
 
     private static final String MEMBER_LABEL = "MEMBER";
@@ -55,21 +54,17 @@ public final class Completion {
     }
 
     /**
-     * An option.
+     * An option of a command.
      *
-     * @param names all of them
-     * @param description what it does
-     * @param value what must follow it; absent: nothing does
+     * @param value the kind of its value, or empty if it takes none
      */
     record Choice(List<String> names, String description, Optional<Value> value) {}
 
     /**
-     * A command with what may follow it.
+     * A command, with the subcommands, options and operand that may follow it.
      *
-     * @param path the words that lead to it, such as "ctl member"; empty for the program itself
-     * @param commands with descriptions
-     * @param options its own
-     * @param operand what else
+     * @param path the qualified name, such as "ctl member"; empty for the program itself
+     * @param commands the descriptions of the subcommands, by name
      */
     record Place(String path, Map<String, String> commands, List<Choice> options, Value operand) {}
 
@@ -78,11 +73,10 @@ public final class Completion {
     private final List<Place> places = new ArrayList<>();
 
     /**
-     * The completion of this program.
+     * Collects the commands and options of {@code line}.
      *
-     * @param line its commands
-     * @param others programs that start like commands, with descriptions
-     * @param home the folder of the clusters, unless a variable names another one
+     * @param others the descriptions of separate programs that are invoked like subcommands, by name
+     * @param home the data directory to use if {@code E3FX_HOME} is not set
      */
     public Completion(CommandLine line, Map<String, String> others, Path home) {
         this.program = line.getCommandName();
@@ -94,7 +88,6 @@ public final class Completion {
         });
     }
 
-    /** The whole script. */
     public String text(Shell shell) {
         List<String> lines = switch (shell) {
             case BASH -> new BashScript(this).lines();
@@ -116,15 +109,15 @@ public final class Completion {
         return places;
     }
 
-    /** The commands that the words so far may be. */
+    /** Returns the qualified names of all subcommands. */
     List<String> paths() {
         return places.stream().map(Place::path).filter(path -> !path.isEmpty()).toList();
     }
 
     /**
-     * Cases of a POSIX shell: what stands before the value of an option, and what to do for it.
+     * Returns a POSIX shell {@code case} branch for each option that takes a value.
      *
-     * @param what to do, in the shell's words
+     * @param what returns the shell code that completes a value
      */
     List<String> values(Function<Value, String> what) {
         List<String> cases = new ArrayList<>();
@@ -190,7 +183,7 @@ public final class Completion {
         return Arrays.stream(description).findFirst().orElse("").replaceFirst("[.:]$", "");
     }
 
-    /** One long case, in lines that can be read. */
+    /** Formats the words as one {@code case} pattern, wrapped over several lines. */
     static List<String> wrapped(List<String> words, String indent) {
         final int width = 110;
         List<String> lines = new ArrayList<>();

@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** The script for fish. Immutable. */
+/** The completion script for fish. */
 record FishScript(Completion completion) {
 
     List<String> lines() {

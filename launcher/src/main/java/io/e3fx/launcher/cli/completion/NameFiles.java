@@ -5,10 +5,10 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * The files in which shells find the names of clusters and members. To ask the program would take too long after a press of a
- * key. Immutable.
+ * Shell functions that read cluster and member names directly from the clusters' files. Starting a JVM for each
+ * completion would be too slow.
  *
- * @param home the folder of the clusters, unless a variable names another one
+ * @param home the data directory to use if {@code E3FX_HOME} is not set
  */
 record NameFiles(Path home) {
 
@@ -32,7 +32,7 @@ record NameFiles(Path home) {
                 "}");
     }
 
-    /** The same for fish: {@code __PROGRAM_clusters}, and {@code __PROGRAM_members CLUSTER}. */
+    /** Functions for fish: {@code __PROGRAM_clusters}, and {@code __PROGRAM_members CLUSTER}. */
     List<String> fish(String program) {
         return List.of(
                 "function __" + program + "_home",

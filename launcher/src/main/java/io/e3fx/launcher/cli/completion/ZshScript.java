@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** The script for zsh, to be sourced behind compinit or to lie in a folder of its functions. Immutable. */
+/** The completion script for zsh. It can be sourced after {@code compinit}, or installed in {@code fpath}. */
 record ZshScript(Completion completion) {
 
     List<String> lines() {

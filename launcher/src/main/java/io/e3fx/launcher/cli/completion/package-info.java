@@ -1,4 +1,4 @@
-/** Completion of the command line by shells: {@link io.e3fx.launcher.cli.completion.Completion}. Pure text, no effects. */
+/** Generates shell completion scripts; see {@link io.e3fx.launcher.cli.completion.Completion}. Performs no I/O. */
 @NullMarked
 package io.e3fx.launcher.cli.completion;
 

@@ -8,15 +8,15 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The words behind a command's options. */
+/** Reads the positional arguments of a command. */
 final class Arguments {
 
-    /** No member takes a longer form; read further, a wrong file would fill the memory. */
+    /** Members accept no larger request. The limit also keeps a mistakenly piped file from exhausting the memory. */
     private static final int MAX_VALUE_BYTES = 10 << 20;
 
     private Arguments() {}
 
-    /** The words as a list; an empty one without words. */
+    /** Replaces null, which picocli passes when there are no arguments, with an empty list. */
     static List<String> list(@Nullable List<String> arguments) {
         return arguments == null ? List.of() : arguments;
     }
@@ -29,7 +29,7 @@ final class Arguments {
         return arguments.getFirst();
     }
 
-    /** The second argument, else all of standard input, as it is. */
+    /** Returns the second argument or, if there is none, all of standard input verbatim. */
     static String value(List<String> arguments, InputStream in) throws CtlException, IOException {
         if (arguments.size() > 1) {
             return arguments.get(1);

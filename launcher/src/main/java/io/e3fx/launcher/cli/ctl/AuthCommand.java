@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/** {@code e3fx ctl auth}: whether users and roles count. */
+/** {@code e3fx ctl auth}: enables or disables authentication. */
 @Command(
         name = "auth",
         description = "Enable or disable authentication.",

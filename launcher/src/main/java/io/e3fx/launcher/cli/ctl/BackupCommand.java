@@ -8,7 +8,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code e3fx ctl backup}: refused with what to do instead, whatever its options. */
+/** {@code e3fx ctl backup}: not supported. Accepts etcdctl's options, but always fails and suggests an alternative. */
 @Command(name = "backup", description = "Not supported: use 'e3fx save', or copy a stopped member's data directory.")
 final class BackupCommand implements Callable<Integer> {
 

@@ -15,7 +15,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code e3fx ctl cluster-health}: asks each member whether it is in touch with a leader. */
+/** {@code e3fx ctl cluster-health}: checks whether each member is connected to a leader. */
 @Command(
         name = "cluster-health",
         description = "Check the health of each member; exit with status 5 if any is unhealthy.",
@@ -80,7 +80,7 @@ final class ClusterHealthCommand implements Callable<Integer> {
         return healthy == members.size();
     }
 
-    /** Whether the member is healthy, by the first of its client URLs that answers. */
+    /** Checks the member's health at the first of its client URLs that responds. */
     private boolean isHealthy(CtlSession session, Member member) throws InterruptedException {
         PrintStream out = ctl.console().out();
         String name = "member " + member.id();

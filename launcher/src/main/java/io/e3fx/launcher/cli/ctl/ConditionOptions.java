@@ -11,7 +11,7 @@ final class ConditionOptions {
 
     private ConditionOptions() {}
 
-    /** Absent when there is neither a value nor an index; an empty value and index 0 count as none, as in etcdctl. */
+    /** Returns the condition, if any. As in etcdctl, an empty value and index 0 are treated as not set. */
     static Optional<Condition> condition(@Nullable String prevValue, long prevIndex) throws CtlException {
         if (prevIndex < 0) {
             throw CtlException.arguments("the index must not be negative: " + prevIndex);

@@ -17,12 +17,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** The options about the connection to the cluster. Where one is missing or empty, etcdctl's variable counts. */
+/** The connection options. A missing or empty option falls back to etcdctl's environment variable. */
 final class ConnectionOptions {
 
     static final String DEFAULT_ENDPOINTS = "http://127.0.0.1:2379,http://127.0.0.1:4001";
 
-    /** For {@code --timeout 0}, which means none; a connection that takes longer is none. */
+    /** An effectively infinite timeout, used for {@code --timeout 0}. */
     private static final Duration NO_TIMEOUT = Duration.ofDays(1);
 
     private final Map<String, String> environment;
@@ -89,7 +89,7 @@ final class ConnectionOptions {
             description = "Not supported: specify the members with --endpoints.")
     private @Nullable String discoverySrv;
 
-    // Says nothing without --discovery-srv, and is accepted as by etcdctl.
+    // Accepted for compatibility with etcdctl. It has no effect without --discovery-srv.
     @SuppressWarnings("UnusedVariable")
     @Option(names = "--insecure-discovery", hidden = true)
     private boolean insecureDiscovery;
@@ -111,9 +111,9 @@ final class ConnectionOptions {
     }
 
     /**
-     * The endpoints of the cluster.
+     * Returns the configured or the default endpoints.
      *
-     * @throws IllegalArgumentException with a sentence for the user
+     * @throws IllegalArgumentException with a message for the user
      */
     List<Endpoint> endpoints() {
         if (present(discoverySrv, "ETCDCTL_DISCOVERY_SRV").isPresent()) {
@@ -123,7 +123,7 @@ final class ConnectionOptions {
         return Endpoint.parseList(named().orElse(DEFAULT_ENDPOINTS), tlsFiles().isConfigured());
     }
 
-    /** The advice when no member answers at the default address: the user may not have named the cluster. */
+    /** Returns a hint if no endpoints were specified and the default ones are unreachable. */
     Optional<String> advice(EtcdException e) {
         return named().isPresent() || !CtlErrors.isConnection(e)
                 ? Optional.empty()
@@ -132,10 +132,10 @@ final class ConnectionOptions {
     }
 
     /**
-     * How to ask; a missing password is asked for.
+     * Builds the client options, prompting for the password if it was omitted.
      *
-     * @throws IOException when a file is not what it should be
-     * @throws IllegalArgumentException with a sentence for the user
+     * @throws IOException if a TLS file is unreadable or invalid
+     * @throws IllegalArgumentException with a message for the user
      */
     ClientOptions clientOptions(Console console) throws IOException {
         Duration limit = timeout.isPositive() ? timeout : NO_TIMEOUT;
@@ -162,7 +162,7 @@ final class ConnectionOptions {
                 present(keyFile, "ETCDCTL_KEY_FILE").map(Path::of));
     }
 
-    /** {@code NAME:PASSWORD}, or a name whose password is asked for. */
+    /** Parses {@code NAME[:PASSWORD]}, prompting for the password if it is omitted. */
     static Credentials credentials(String text, String prompt, Console console) throws IOException {
         int colon = text.indexOf(':');
         return colon < 0
@@ -170,7 +170,7 @@ final class ConnectionOptions {
                 : new Credentials(text.substring(0, colon), text.substring(colon + 1));
     }
 
-    /** An option is what the user said last, so it counts before any variable. */
+    /** Returns the configured endpoints. The option takes precedence over the environment variables. */
     private Optional<String> named() {
         return Stream.of(
                         present(endpoints),

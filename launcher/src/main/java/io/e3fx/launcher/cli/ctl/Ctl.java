@@ -5,16 +5,15 @@ import java.util.List;
 import java.util.Map;
 import picocli.CommandLine;
 
-/** All of {@code e3fx ctl}. */
+/** The entry point of {@code e3fx ctl}. */
 public final class Ctl {
 
     private Ctl() {}
 
     /**
-     * The command with those below it.
+     * Builds the {@code ctl} command and its subcommands.
      *
-     * @param console where they read and print
-     * @param environment the variables {@code ETCDCTL_*}
+     * @param environment the source of the {@code ETCDCTL_*} variables
      */
     public static CommandLine commandLine(Console console, Map<String, String> environment) {
         CtlCommand ctl = new CtlCommand(console, new ConnectionOptions(environment));
@@ -41,16 +40,16 @@ public final class Ctl {
     }
 
     /**
-     * The arguments behind {@code ctl}, spelled so that nothing is left to interpret.
+     * Rewrites the arguments after {@code ctl} into a form that picocli parses unambiguously.
      *
-     * @param line what {@link #commandLine} gave, complete with its options for help
-     * @throws CommandLine.ParameterException when they cannot be read as etcdctl reads them
+     * @param line the result of {@link #commandLine}, with its help options added
+     * @throws CommandLine.ParameterException if the arguments are invalid by etcdctl's rules
      */
     public static List<String> canonical(CommandLine line, List<String> arguments) {
         return GoArguments.canonical(line, arguments);
     }
 
-    /** The exit status when the arguments could not be read. */
+    /** Returns the exit status for a parse error. */
     public static int status(CommandLine.ParameterException problem) {
         return problem instanceof CommandLine.UnmatchedArgumentException
                 ? CtlExitCode.UNKNOWN_COMMAND

@@ -20,7 +20,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** {@code e3fx ctl}: connects as its options say and hands the connection to the command. */
+/** {@code e3fx ctl}: holds the global options, and connects to the cluster on behalf of the subcommands. */
 @Command(
         name = "ctl",
         description = {
@@ -50,29 +50,29 @@ import picocli.CommandLine.Spec;
         })
 final class CtlCommand implements Callable<Integer> {
 
-    /** The work of a command with a connection; it returns the exit status. */
+    /** The body of a subcommand, which uses a session and returns the exit status. */
     @FunctionalInterface
     interface Work {
         int run(CtlSession session) throws EtcdException, CtlException, IOException, InterruptedException;
     }
 
-    /** The same about the user or role with this name. */
+    /** The body of a subcommand that acts on a named user or role. */
     @FunctionalInterface
     interface NamedWork {
         int run(CtlSession session, String name) throws EtcdException, CtlException, IOException, InterruptedException;
     }
 
-    /** How a command tells what went wrong, and what it then ends with. */
+    /** Determines how a subcommand connects and how it reports failures. */
     private enum Manner {
-        /** At length, with its own status for what members refuse. */
+        /** Key commands: detailed errors, and a separate exit status for failed requests. */
         KEYS,
-        /** The endpoints as given, as for keys, without learning the members first. */
+        /** Like key commands, but uses the given endpoints without discovering the other members. */
         GIVEN,
-        /** Briefly. */
+        /** Member, user and role commands: brief errors. */
         CLUSTER
     }
 
-    /** The level of etcd's API and of its etcdctl that this stands in for. */
+    /** The version of etcdctl that this command emulates. */
     private static final String API_LEVEL = "3.4.23";
 
     private final Console console;
@@ -123,47 +123,47 @@ final class CtlCommand implements Callable<Integer> {
         return new Output(console, format);
     }
 
-    /** Learns the members, as etcdctl does, and works with all of them on keys. */
+    /** Runs a key command, after discovering the endpoints of all members as etcdctl does. */
     int keys(Work work) throws InterruptedException {
         return connected(work, Manner.KEYS);
     }
 
-    /** The same for a key that must exist, the first argument: if it is missing but exists in v3, a hint says so. */
+    /** Runs a key command whose first argument must be an existing key. Prints a hint if the key exists only in v3. */
     int existingKey(List<String> arguments, Work work) throws InterruptedException {
         requiredKey = arguments.stream().findFirst();
         return keys(work);
     }
 
-    /** The same for members, users and roles, whose failures etcdctl tells in fewer words. */
+    /** Runs a member, user or role command. etcdctl prints shorter errors for these. */
     int cluster(Work work) throws InterruptedException {
         return connected(work, Manner.CLUSTER);
     }
 
-    /** The same for the user or role with this name; {@code problem} says that it needs exactly one word. */
+    /** Runs a command on one named user or role. Fails with {@code problem} unless there is exactly one argument. */
     int named(List<String> words, String problem, NamedWork work) throws InterruptedException {
         return words.size() == 1 ? cluster(session -> work.run(session, words.getFirst())) : refuse(problem);
     }
 
-    /** Says what a command about users or roles has done. */
+    /** Prints the result of a user or role command, and returns the success status. */
     int done(String line) {
         console.out().println(line);
         return CtlExitCode.OK;
     }
 
-    /** Wrong arguments of a command about members, users or roles. */
+    /** Prints a usage error of a member, user or role command, and returns the exit status. */
     int refuse(String problem) {
         console.err().println(problem);
         console.err().println("Try: " + commandName() + " --help");
         return CtlExitCode.BAD_ARGUMENTS;
     }
 
-    /** Says what a command about members, users or roles found. */
+    /** Prints the failure of a member, user or role command, and returns the exit status. */
     int fail(String problem) {
         console.err().println(problem);
         return CtlExitCode.FAILED;
     }
 
-    /** Works with the endpoints that were given, without learning others. */
+    /** Runs a command against the given endpoints, without discovering the other members. */
     int given(Work work) throws InterruptedException {
         return connected(work, Manner.GIVEN);
     }
@@ -191,7 +191,7 @@ final class CtlCommand implements Callable<Integer> {
                 connection.advice(e).ifPresent(console.err()::println);
                 return CtlExitCode.BAD_CONNECTION;
             }
-            // As in etcdctl, the given endpoints may be enough.
+            // As in etcdctl, continue with the given endpoints.
         } catch (CtlException e) {
             console.err().println("Error:  " + e.problem());
             return CtlExitCode.BAD_CONNECTION;
@@ -281,7 +281,7 @@ final class CtlCommand implements Callable<Integer> {
                 try {
                     all.add(new Endpoint(url));
                 } catch (IllegalArgumentException _) {
-                    // A URL that only others can use.
+                    // Skip a URL that this client does not support.
                 }
             }
         }

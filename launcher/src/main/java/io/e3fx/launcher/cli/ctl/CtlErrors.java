@@ -10,21 +10,21 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Failures in etcdctl's words. */
+/** Formats errors as etcdctl does. */
 final class CtlErrors {
 
     private static final String UNAVAILABLE = "client: etcd cluster is unavailable or misconfigured; ";
 
     private CtlErrors() {}
 
-    /** The whole message on standard error about a failed request for a key. */
+    /** Returns the full error output for a failed key request. */
     static String whole(EtcdException e) {
         String details =
                 e instanceof UnavailableException unavailable ? "\n" + numbered(unavailable.attempts(), "") + "\n" : "";
         return "Error:  " + summary(e) + "\n" + details + advice(e);
     }
 
-    /** The failure itself; of failed attempts it ends as etcdctl's, without the last line's end. */
+    /** Returns the error message without advice or a trailing newline. */
     static String summary(EtcdException e) {
         return switch (e) {
             case RefusedException refused -> refused.error().toString();
@@ -37,20 +37,20 @@ final class CtlErrors {
         };
     }
 
-    /** Whether no member could be connected to. */
+    /** Returns whether all connection attempts failed. */
     static boolean isConnection(EtcdException e) {
         return e instanceof UnavailableException unavailable
                 && unavailable.attempts().stream().allMatch(a -> a.kind() == Attempt.Kind.NOT_CONNECTED);
     }
 
-    /** Why the last member that was asked did not answer, without saying that it was asked. */
+    /** Returns only the cause of the last failed attempt, without the list of attempts. */
     static String reason(EtcdException e) {
         return e instanceof UnavailableException unavailable
                 ? problem(unavailable.attempts().getLast())
                 : summary(e);
     }
 
-    /** A line of advice that etcdctl does not give, or nothing. */
+    /** Returns a line of advice in addition to etcdctl's message, or an empty string. */
     static String advice(EtcdException e) {
         if (e instanceof OutcomeUnknownException) {
             return "The request may have been applied anyway: check before you retry.\n";

@@ -1,13 +1,13 @@
 package io.e3fx.launcher.cli.ctl;
 
-/** A command cannot go on, and no member refused it. */
+/** A client-side failure of a command: invalid arguments or a timeout. */
 final class CtlException extends Exception {
 
     private static final long serialVersionUID = 1L;
 
     /** The kind of the failure, which decides the exit status. */
     enum Kind {
-        /** The arguments. */
+        /** The arguments are invalid. */
         ARGUMENTS,
         /** The command took longer than {@code --total-timeout}. */
         DEADLINE
@@ -30,7 +30,6 @@ final class CtlException extends Exception {
         return new CtlException(Kind.DEADLINE, "context deadline exceeded");
     }
 
-    /** The problem, for the user. */
     String problem() {
         return problem;
     }

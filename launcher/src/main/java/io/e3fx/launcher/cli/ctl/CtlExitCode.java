@@ -5,7 +5,7 @@ final class CtlExitCode {
     static final int OK = 0;
     static final int BAD_ARGUMENTS = 1;
 
-    /** The exit status of the commands about members, users and roles after any failure. */
+    /** The exit status of any failed member, user or role command. */
     static final int FAILED = 1;
 
     static final int BAD_CONNECTION = 2;

@@ -10,7 +10,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code e3fx ctl ls [KEY]}: prints the keys of a directory, one a line. */
+/** {@code e3fx ctl ls [KEY]}: prints the keys in a directory, one per line. */
 @Command(
         name = "ls",
         description = "List the keys in a directory, one per line.",

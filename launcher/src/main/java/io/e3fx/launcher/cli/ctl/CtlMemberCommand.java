@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/** {@code e3fx ctl member}: the members of the cluster. */
+/** {@code e3fx ctl member}: lists, adds, updates and removes members. */
 @Command(
         name = "member",
         description = "List, add, update and remove members.",

@@ -9,20 +9,19 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * A client with the time that each of its questions may take.
+ * A client with a deadline for each request.
  *
- * @param client the client
- * @param totalTimeout how long one question may take, over all endpoints; 0 or less: no time at all, as in etcdctl
+ * @param totalTimeout the limit for one request across all endpoints; as in etcdctl, zero or less makes every request
+ *     time out
  */
 record CtlSession(V2Client client, Duration totalTimeout) {
 
-    /** One question. */
     @FunctionalInterface
     interface Question<T> {
         T ask(V2Client client) throws EtcdException, InterruptedException;
     }
 
-    /** Asks, and gives up when the time is over. */
+    /** Sends the request, and cancels it when the total timeout expires. */
     <T> T ask(Question<T> question) throws EtcdException, CtlException, InterruptedException {
         if (!totalTimeout.isPositive()) {
             throw CtlException.deadline();

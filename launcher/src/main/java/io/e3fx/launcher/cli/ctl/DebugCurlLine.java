@@ -3,7 +3,7 @@ package io.e3fx.launcher.cli.ctl;
 import java.net.URI;
 import java.util.Optional;
 
-/** A request as {@code --debug} shows it. */
+/** Formats a request as the curl command that {@code --debug} prints. */
 final class DebugCurlLine {
 
     private DebugCurlLine() {}

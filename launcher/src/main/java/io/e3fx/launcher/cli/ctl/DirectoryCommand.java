@@ -11,7 +11,6 @@ import picocli.CommandLine.Parameters;
 @Command
 final class DirectoryCommand implements Callable<Integer> {
 
-    /** How to write it. */
     enum Kind {
         MKDIR(
                 "mkdir",

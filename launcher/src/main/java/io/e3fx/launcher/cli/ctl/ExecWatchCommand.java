@@ -31,7 +31,7 @@ final class ExecWatchCommand implements Callable<Integer> {
 
     static final String NAME = "exec-watch";
 
-    /** So many programs at a time; further changes wait, as the history of the last 1000 events allows. */
+    /** The maximum number of concurrent programs. Further events wait in the member's history of 1,000 events. */
     static final int MAX_RUNNING = 64;
 
     private final CtlCommand ctl;
@@ -90,7 +90,7 @@ final class ExecWatchCommand implements Callable<Integer> {
         } catch (IOException e) {
             throw CtlException.arguments("cannot run '" + program.getFirst() + "': " + e.getMessage());
         } catch (IllegalArgumentException e) {
-            // A zero byte in the value: no program can be given that.
+            // The value contains a NUL byte, which an environment variable cannot hold.
             places.release();
             ctl.console().err().println("Ignored " + Output.key(node) + ": " + e.getMessage());
         }

@@ -11,9 +11,11 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.UnmatchedArgumentException;
 
 /**
- * Reads arguments as etcdctl does, and spells them so that nothing is left to interpret. Options have one hyphen or two
- * and their value behind {@code =} or as the next argument; global ones stand before the command. A command's own may
- * stand behind its arguments, too; an unknown one there is an argument.
+ * Parses arguments by etcdctl's rules and rewrites them into a form that picocli parses unambiguously.
+ *
+ * <p>An option has one or two hyphens, and its value follows {@code =} or is the next argument. Global options precede
+ * the command. A command's own options may also follow its positional arguments; an unknown option in that position is
+ * treated as a positional argument.
  */
 final class GoArguments {
 
@@ -29,10 +31,10 @@ final class GoArguments {
     }
 
     /**
-     * The arguments behind the command's name as {@code --option=value}, with {@code --} before those that are none.
+     * Rewrites each option as {@code --option=value}, and inserts {@code --} before the positional arguments.
      *
-     * @throws UnmatchedArgumentException when there is no such command
-     * @throws ParameterException when they cannot be read
+     * @throws UnmatchedArgumentException if the command is unknown
+     * @throws ParameterException if the arguments are invalid
      */
     static List<String> canonical(CommandLine command, List<String> arguments) {
         List<String> canonical = new ArrayList<>();
@@ -63,7 +65,7 @@ final class GoArguments {
         }
     }
 
-    /** Reads options up to the first argument that is none; returns that and what follows. */
+    /** Consumes the leading options and returns the remaining arguments. */
     private List<String> options(List<String> arguments) {
         int next = 0;
         while (next < arguments.size()) {
@@ -95,8 +97,8 @@ final class GoArguments {
     }
 
     /**
-     * Known options first, each with the argument behind it if that is no known option; that is how etcdctl takes
-     * options behind arguments.
+     * Moves known options to the front, each with the following argument unless that is also a known option. This is
+     * how etcdctl handles options after positional arguments.
      */
     private List<String> optionsFirst(List<String> arguments) {
         List<String> options = new ArrayList<>();

@@ -7,12 +7,12 @@ import java.util.Map;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
-/** Numbers and durations as Go's programs take them. */
+/** Converters for integers and durations in the syntax of Go's flags. */
 public final class GoTypes {
 
     private GoTypes() {}
 
-    /** A whole number: decimal, or with {@code 0x}, {@code 0b}, {@code 0o} or a leading {@code 0} in another base. */
+    /** Parses an integer. A prefix of {@code 0x}, {@code 0b}, {@code 0o} or {@code 0} selects a base other than 10. */
     public static final class Int implements ITypeConverter<Long> {
 
         private static final Map<String, Integer> BASES = Map.of("0x", 16, "0b", 2, "0o", 8);
@@ -41,7 +41,7 @@ public final class GoTypes {
         }
     }
 
-    /** Such as {@code 5s}, {@code 1m30s}, {@code 0.5s} or {@code 0}. */
+    /** Parses a duration such as {@code 5s}, {@code 1m30s}, {@code 0.5s} or {@code 0}. */
     public static final class Time implements ITypeConverter<Duration> {
 
         @Override

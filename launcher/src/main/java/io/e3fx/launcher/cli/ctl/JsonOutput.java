@@ -6,7 +6,7 @@ import io.e3fx.launcher.client.KeyNode;
 import io.e3fx.text.GoFormat;
 import java.util.Optional;
 
-/** The JSON that {@code -o json} prints: every field that etcdctl knows, in its order, whatever the member sent. */
+/** The output of {@code -o json}. The fields and their order are etcdctl's, regardless of what the member sent. */
 final class JsonOutput {
 
     private JsonOutput() {}
@@ -26,7 +26,7 @@ final class JsonOutput {
         return json.append('}').toString();
     }
 
-    // A key fits into a request line of 4 KB, so a tree has at most 2000 levels.
+    // Recursion is safe: a key must fit into a 4 KB request line, so a tree has at most 2,000 levels.
     private static void node(KeyNode node, StringBuilder json) {
         json.append("{\"key\":").append(JsonStyle.GO.write(Output.key(node)));
         if (node.isDirectory()) {

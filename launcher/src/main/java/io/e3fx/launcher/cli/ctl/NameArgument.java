@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Parameters;
 
-/** The name of a user or role, behind the options of a command about it. */
+/** The positional argument that names a user or role. */
 final class NameArgument {
     @Parameters(
             paramLabel = "NAME",
@@ -13,7 +13,7 @@ final class NameArgument {
             description = "The ${PARENT-COMMAND-NAME}.")
     private List<String> words = new ArrayList<>();
 
-    /** One word where all is well. */
+    /** Returns all positional arguments. A valid command has exactly one. */
     List<String> words() {
         return words;
     }

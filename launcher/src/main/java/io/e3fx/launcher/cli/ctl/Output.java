@@ -14,17 +14,16 @@ import java.util.Deque;
 import java.util.Optional;
 
 /**
- * Prints answers about keys in one of etcdctl's formats. As in etcdctl, an unknown format is an error only when there is
- * something to print.
+ * Prints the responses to key requests in one of etcdctl's formats. As in etcdctl, an unknown format is an error only
+ * when there is something to print.
  *
- * @param console the streams
  * @param format {@code simple}, {@code extended} or {@code json}
  */
 record Output(Console console, String format) {
 
     static final String SIMPLE = "simple";
 
-    // A line at a time would be a system call for each of perhaps a million keys.
+    // Listings are buffered to avoid one system call for each of perhaps a million keys.
     private static final int BUFFER_BYTES = 1 << 16;
 
     boolean isSimple() {
@@ -41,21 +40,21 @@ record Output(Console console, String format) {
         response(reply);
     }
 
-    /** Prints a change, if it was not that of a directory or the format is not the simple one. */
+    /** Prints a change. The simple format omits changes to directories. */
     void changedKey(Reply<Event> reply) {
         if (!isSimple() || !reply.value().node().isDirectory()) {
             response(reply);
         }
     }
 
-    /** Prints a change, if the format is not the simple one. */
+    /** Prints a change to a directory, except in the simple format. */
     void changedDirectory(Reply<Event> reply) {
         if (!isSimple()) {
             response(reply);
         }
     }
 
-    /** Key after key, all below the node; of a key itself. */
+    /** Prints all keys under a directory, or the key itself if the node is not a directory. */
     void listing(Reply<KeyNode> reply, Slash slash) {
         if (!isSimple()) {
             read(reply);
@@ -85,7 +84,7 @@ record Output(Console console, String format) {
         BEHIND_DIRECTORIES
     }
 
-    /** The key as etcdctl shows it: the root has none. */
+    /** Returns the key as etcdctl prints it, which is empty for the root. */
     static String key(KeyNode node) {
         return node.key().bytes().text();
     }

@@ -9,12 +9,12 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** Checks peer URLs before they are sent, in etcd's words. */
+/** Validates peer URLs before they are sent, with etcd's error messages. */
 final class PeerUrls {
 
     private static final Set<String> SCHEMES = Set.of("http", "https", "unix", "unixs");
 
-    /** Host and port, which {@link URI} does not tell for names with an underscore. */
+    /** Needed because {@link URI} does not parse the host and port if the name contains an underscore. */
     private static final Pattern HOST_AND_PORT = Pattern.compile("(\\[[0-9A-Fa-f:.]+]|[A-Za-z0-9._~-]+):[0-9]{1,5}");
 
     private PeerUrls() {}

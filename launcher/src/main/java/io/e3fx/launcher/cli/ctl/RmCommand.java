@@ -64,7 +64,7 @@ final class RmCommand implements Callable<Integer> {
         });
     }
 
-    /** With a condition a member looks at nothing else; a directory is then refused. */
+    /** With a condition, a member ignores the other flags and rejects a directory. */
     private Reply<Event> remove(V2Client client, String key, Optional<Condition> condition)
             throws EtcdException, InterruptedException {
         if (condition.isPresent()) {

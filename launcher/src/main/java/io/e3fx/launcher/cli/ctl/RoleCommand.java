@@ -13,7 +13,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code e3fx ctl role}: what users may do when authentication is on. */
+/** {@code e3fx ctl role}: manages roles and their permissions. */
 @Command(
         name = "role",
         description = "Add and remove roles, and change their permissions.",
@@ -26,7 +26,7 @@ import picocli.CommandLine.Parameters;
         })
 final class RoleCommand extends CommandGroup {
 
-    /** What may be done with which keys. */
+    /** The options that specify a path and a type of access. */
     static final class Permission {
         @Option(names = "--path", paramLabel = "KEY", description = "The key, or a prefix followed by *.")
         private @Nullable String path;
@@ -70,7 +70,7 @@ final class RoleCommand extends CommandGroup {
             return given.getFirst();
         }
 
-        /** With a slash first, without empty or relative parts; a slash at the end stays. */
+        /** Adds a leading slash and resolves empty, "." and ".." segments. A trailing slash is preserved. */
         private static String canonical(String path) {
             List<String> parts = new ArrayList<>();
             for (String part : path.split("/", -1)) {
@@ -89,7 +89,7 @@ final class RoleCommand extends CommandGroup {
         }
     }
 
-    /** A change of what a role allows. */
+    /** Grants or revokes a permission. */
     @FunctionalInterface
     private interface Change {
         Reply<AuthRole> of(AuthClient auth, String name, Access access, List<String> paths)
@@ -167,7 +167,7 @@ final class RoleCommand extends CommandGroup {
         });
     }
 
-    /** As etcdctl: whatever the answer is, it only counts when there is such a role. */
+    /** As in etcdctl, any error is taken to mean that the role does not exist. */
     private static boolean exists(CtlSession session, String name) throws CtlException, InterruptedException {
         try {
             session.ask(client -> client.auth().role(name));

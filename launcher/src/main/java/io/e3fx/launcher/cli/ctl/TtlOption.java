@@ -3,7 +3,7 @@ package io.e3fx.launcher.cli.ctl;
 import io.e3fx.launcher.client.Ttl;
 import picocli.CommandLine.Option;
 
-/** {@code --ttl}, of all commands that write; 0 and less mean none, as in etcdctl. */
+/** The {@code --ttl} option of the write commands. As in etcdctl, zero or less means no expiry. */
 final class TtlOption {
 
     @Option(

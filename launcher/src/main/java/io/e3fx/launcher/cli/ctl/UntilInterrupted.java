@@ -3,8 +3,8 @@ package io.e3fx.launcher.cli.ctl;
 import io.e3fx.launcher.cli.terminal.Console;
 
 /**
- * While it is open, Ctrl+C is the usual end of a command, and the process ends with status 0. It does nothing for streams
- * that are not the process's own.
+ * Makes Ctrl+C exit with status 0 while an instance is open. Has no effect unless the console uses the process's
+ * standard streams.
  */
 final class UntilInterrupted implements AutoCloseable {
 
@@ -30,7 +30,7 @@ final class UntilInterrupted implements AutoCloseable {
         try {
             Runtime.getRuntime().removeShutdownHook(hook);
         } catch (IllegalStateException _) {
-            // The process is ending already.
+            // The JVM is already shutting down.
         }
     }
 }

@@ -13,7 +13,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code e3fx ctl user}: who may ask when authentication is on. */
+/** {@code e3fx ctl user}: manages users, their passwords and their roles. */
 @Command(
         name = "user",
         description = "Add and remove users, and change their passwords and roles.",
@@ -30,7 +30,6 @@ final class UserCommand extends CommandGroup {
     private static final String NO_NAME = "Please provide a username";
     private static final String NEW_PASSWORD = "New password: ";
 
-    /** The option {@code --roles}. */
     static final class Roles {
         @Option(names = "--roles", paramLabel = "ROLE", description = "A role; may be repeated.")
         private List<String> names = new ArrayList<>();

@@ -10,11 +10,9 @@ import picocli.CommandLine;
 import picocli.CommandLine.Model.OptionSpec;
 
 /**
- * A command that only v3 has, typed where v2 is the default. The v2 options and variables for the connection are
- * translated, so that the command goes to the cluster that a v2 command would go to. Immutable.
- *
- * @param arguments for the v3 command line
- * @param environment for the v3 command line
+ * The arguments and environment for running a v3-only command that was entered where v2 is the default. The v2
+ * connection options and variables are translated, so that the command reaches the same cluster as a v2 command.
+ * Immutable.
  */
 public record V3Fallback(List<String> arguments, Map<String, String> environment) {
 
@@ -28,7 +26,7 @@ public record V3Fallback(List<String> arguments, Map<String, String> environment
             "--timeout", "--dial-timeout",
             "--total-timeout", "--command-timeout");
 
-    /** From v2 to v3, in order of precedence. */
+    /** Maps v2 variables to v3 variables, in order of precedence. */
     private static final List<Map.Entry<String, String>> VARIABLES = List.of(
             Map.entry("ETCDCTL_ENDPOINT", "ETCDCTL_ENDPOINTS"),
             Map.entry("ETCDCTL_PEERS", "ETCDCTL_ENDPOINTS"),

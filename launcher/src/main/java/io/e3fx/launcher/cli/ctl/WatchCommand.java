@@ -11,7 +11,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code e3fx ctl watch KEY}: waits for a change, or prints one after the other. */
+/** {@code e3fx ctl watch KEY}: prints the next change, or all changes until Ctrl+C. */
 @Command(
         name = "watch",
         description = "Wait for a key to change and print its new value.",

@@ -4,7 +4,7 @@ import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.Watch;
 import picocli.CommandLine.Option;
 
-/** The options of both commands that watch. */
+/** The options shared by {@code watch} and {@code exec-watch}. */
 final class WatchOptions {
 
     @Option(

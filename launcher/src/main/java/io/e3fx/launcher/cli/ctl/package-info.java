@@ -1,6 +1,6 @@
 /**
- * {@code e3fx ctl}: the commands of etcdctl with {@code ETCDCTL_API=2}, their options, output and exit statuses. {@link
- * io.e3fx.launcher.cli.ctl.Ctl} is the door; there is one class for each command or group of commands.
+ * {@code e3fx ctl}: the commands, options, output and exit statuses of etcdctl with {@code ETCDCTL_API=2}. {@link
+ * io.e3fx.launcher.cli.ctl.Ctl} is the entry point; there is one class per command or command group.
  */
 @NullMarked
 package io.e3fx.launcher.cli.ctl;

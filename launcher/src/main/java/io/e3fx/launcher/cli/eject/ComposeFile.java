@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * A cluster for docker compose. A container sees the folders of data and jars under the names that they have here, and the
- * network of this machine, so the members keep their commands and URLs.
+ * Generates a Docker Compose file for a cluster. The containers use the host's network and mount the data and jar
+ * directories at their host paths, so the members' command lines and URLs stay the same.
  */
 final class ComposeFile {
 
@@ -23,7 +23,7 @@ final class ComposeFile {
                 ejection.heading("For 'docker compose -f FILE up', on Linux: it uses the host's network."));
         lines.add("name: " + Quoting.yaml(project(ejection.name())));
         lines.add("services:");
-        // The container's Java is another one than that which made the cache.
+        // The AOT cache works only with the JVM that created it, not with the container's.
         NodeRuntime runtime = ejection.runtime().withoutCache();
         for (MemberLayout member : ejection.members()) {
             List<String> command =
@@ -50,8 +50,8 @@ final class ComposeFile {
     }
 
     /**
-     * The name of the project: small letters, digits, hyphens and underscores. A changed name gets a number, so that two
-     * clusters are not one project.
+     * Returns a project name of lower-case letters, digits, hyphens and underscores. If the cluster name had to be
+     * altered, its hash is appended, so that two clusters do not share a project.
      */
     static String project(String cluster) {
         String allowed = cluster.toLowerCase(Locale.ROOT).replace('.', '-');
@@ -59,7 +59,7 @@ final class ComposeFile {
         return allowed.equals(cluster) ? project : project + "-" + Integer.toHexString(cluster.hashCode());
     }
 
-    /** A folder of this machine, under the same name in the container. */
+    /** Mounts a host directory at the same path in the container. */
     private static void bind(List<String> lines, String folder, boolean isReadOnly) {
         lines.add("      - type: bind");
         lines.add("        source: " + Quoting.yaml(folder));

@@ -13,12 +13,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The members of a cluster as other tools start them, with the commands, ports and data that they have here. Immutable.
+ * Generates a file with which another tool runs a cluster's members, using the same commands, ports and data.
+ * Immutable.
  *
- * @param cluster the whole cluster
- * @param members those of it that are wanted
- * @param runtime what runs them
- * @param owner whose the data is, as {@code UID:GID}, where the system has such numbers
+ * @param members the members to include
+ * @param owner the owner of the data as {@code UID:GID}, on systems that have these IDs
  */
 public record Ejection(ClusterLayout cluster, List<MemberLayout> members, NodeRuntime runtime, Optional<String> owner) {
 
@@ -35,17 +34,14 @@ public record Ejection(ClusterLayout cluster, List<MemberLayout> members, NodeRu
         members = List.copyOf(members);
     }
 
-    /** The cluster's name. */
     String name() {
         return String.valueOf(cluster.folder().getFileName());
     }
 
-    /** The program of one member and its arguments. */
     private List<String> command(MemberLayout member) {
         return NodeCommand.of(runtime, cluster, member).arguments();
     }
 
-    /** The whole file. */
     public String text(Format format) {
         return String.join(
                         "\n",
@@ -59,7 +55,7 @@ public record Ejection(ClusterLayout cluster, List<MemberLayout> members, NodeRu
                 + "\n";
     }
 
-    /** Comments at the beginning, of ASCII alone. */
+    /** Returns the header comment, which is pure ASCII. */
     List<String> heading(String use) {
         return List.of(
                 "# The e3fx cluster '" + name() + "', run without e3fx. " + use,
@@ -131,7 +127,7 @@ public record Ejection(ClusterLayout cluster, List<MemberLayout> members, NodeRu
         return lines;
     }
 
-    /** Names of processes have no dots. */
+    /** Returns a unique process name without dots, which a Procfile does not allow. */
     private static String processName(String member, Set<String> taken) {
         String name = member.replace('.', '_');
         while (!taken.add(name)) {
@@ -166,7 +162,7 @@ public record Ejection(ClusterLayout cluster, List<MemberLayout> members, NodeRu
         return lines;
     }
 
-    /** Systemd starts no program with a quote in its path, which a shell does. */
+    /** Uses a shell if the executable's path has special characters, because systemd rejects quotes in that path. */
     private static String systemdLine(List<String> command) {
         Stream<String> shell =
                 Quoting.isPlain(command.getFirst()) ? Stream.empty() : Stream.of("/bin/sh", "-c", "exec \"$0\" \"$@\"");

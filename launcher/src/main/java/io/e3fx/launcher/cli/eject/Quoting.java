@@ -2,7 +2,7 @@ package io.e3fx.launcher.cli.eject;
 
 import java.util.regex.Pattern;
 
-/** Words so that a tool takes them literally, whatever is in them. */
+/** Quotes arbitrary strings so that shells and other tools read them literally. */
 public final class Quoting {
 
     private static final Pattern PLAIN = Pattern.compile("[A-Za-z0-9_@%+=:,./-]+");
@@ -23,8 +23,8 @@ public final class Quoting {
     }
 
     /**
-     * Quotes a word for PowerShell: an expression of ASCII alone, since Windows' own PowerShell reads files in the code page
-     * of the country.
+     * Quotes a word as a PowerShell expression in pure ASCII, because Windows PowerShell reads scripts in the system
+     * code page.
      */
     public static String powershell(String word) {
         StringBuilder literal = new StringBuilder("'");
@@ -40,7 +40,7 @@ public final class Quoting {
         return expression.contains("[char]") ? "(" + expression + ")" : expression;
     }
 
-    /** Quotes a word for a command line of Windows, as its programs take it apart. */
+    /** Quotes a word according to the rules by which Windows programs parse their command line. */
     static String windowsArgument(String word) {
         if (PLAIN.matcher(word).matches()) {
             return word;
@@ -60,18 +60,18 @@ public final class Quoting {
         return quoted.append("\\".repeat(2 * backslashes)).append('"').toString();
     }
 
-    /** Quotes a word for YAML that docker compose reads: it replaces variables even between quotes. */
+    /** Quotes a word for a Docker Compose file, which interpolates variables even inside quotes. */
     static String yaml(String word) {
         return "\"" + word.replace("\\", "\\\\").replace("\"", "\\\"").replace("$", "$$") + "\"";
     }
 
-    /** Quotes a word for ExecStart= of systemd: no specifiers, no variables. */
+    /** Quotes a word for systemd's {@code ExecStart=}, escaping specifiers and variables. */
     static String systemd(String word) {
         String literal = word.replace("%", "%%").replace("$", "$$");
         return isPlain(literal) ? literal : "\"" + literal.replace("\\", "\\\\").replace("\"", "\\\"") + "\"";
     }
 
-    /** Whether no tool sees anything special in it. */
+    /** Returns whether the word needs no quotes. */
     static boolean isPlain(String word) {
         return PLAIN.matcher(word).matches();
     }

@@ -1,4 +1,4 @@
-/** A running cluster as a file for other tools: {@link io.e3fx.launcher.cli.eject.Ejection}. Pure text, no effects. */
+/** Exports a cluster as a file for other tools; see {@link io.e3fx.launcher.cli.eject.Ejection}. Writes no files. */
 @NullMarked
 package io.e3fx.launcher.cli.eject;
 

@@ -2,13 +2,11 @@ package io.e3fx.launcher.cli.terminal;
 
 import java.util.Map;
 
-/** Colours for what is printed, or none. Immutable. Nothing is said by colour alone. */
+/** Applies ANSI colours to text, if they are enabled. Colour must never be the only signal. Immutable. */
 public final class AnsiColours {
 
-    /** No colours. */
     public static final AnsiColours NONE = new AnsiColours(false);
 
-    /** The tone of a piece of text. */
     public enum Tone {
         GOOD("32"),
         BAD("31"),
@@ -32,17 +30,13 @@ public final class AnsiColours {
         this.coloured = coloured;
     }
 
-    /**
-     * Colours on a terminal, unless the user has forbidden them.
-     *
-     * @param environment the variables NO_COLOR (https://no-color.org) and TERM
-     */
+    /** Enables colours on a terminal, unless NO_COLOR (https://no-color.org) is set or TERM is "dumb". */
     public static AnsiColours of(Console console, Map<String, String> environment) {
         boolean forbidden = !environment.getOrDefault("NO_COLOR", "").isEmpty();
         return new AnsiColours(console.isTerminal() && !forbidden && !isDumb(environment));
     }
 
-    /** Whether lines that were printed can be printed over. */
+    /** Returns whether the terminal supports cursor movement, so that lines can be redrawn. */
     public static boolean canMove(Console console, Map<String, String> environment) {
         return console.isTerminal() && !isDumb(environment);
     }
@@ -51,7 +45,6 @@ public final class AnsiColours {
         return environment.getOrDefault("TERM", "").equals("dumb");
     }
 
-    /** The text in this tone. */
     public String paint(Tone tone, String text) {
         return coloured && !text.isEmpty() ? "\033[" + tone.code + "m" + text + "\033[0m" : text;
     }

@@ -10,7 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.Optional;
 
-/** The streams of a command. Thread-safe as these streams are. */
+/** The standard streams of a command. Thread-safe if the streams are. */
 public final class Console {
 
     private static final int MAX_PASSWORD_BYTES = 4096;
@@ -21,7 +21,7 @@ public final class Console {
     private final boolean ofProcess;
     private final boolean terminal;
 
-    /** Uses these streams, with UTF-8 for output. They are no terminal. */
+    /** Creates a console that is not a terminal. The output streams should use UTF-8. */
     public Console(InputStream in, PrintStream out, PrintStream err) {
         this(in, out, err, false, false);
     }
@@ -39,7 +39,7 @@ public final class Console {
         return new Console(in, out, err, false, true);
     }
 
-    /** Uses the streams of the process. Keys and values are UTF-8 whatever the locale says. */
+    /** Uses the process's standard streams. Output is UTF-8 regardless of the locale. */
     public static Console ofProcess() {
         return new Console(
                 System.in,
@@ -51,35 +51,32 @@ public final class Console {
                         .isPresent());
     }
 
-    /** Standard input. */
     public InputStream in() {
         return in;
     }
 
-    /** Standard output. */
     public PrintStream out() {
         return out;
     }
 
-    /** Standard error. */
     public PrintStream err() {
         return err;
     }
 
-    /** Whether these are the process's own streams: then the command may also decide how the process ends. */
+    /** Returns whether these are the process's standard streams. Only then may a command control how the JVM exits. */
     public boolean isOfProcess() {
         return ofProcess;
     }
 
-    /** Whether input and output are a terminal, at which a user can answer and sees colours. */
+    /** Returns whether input and output are attached to a terminal, which allows prompts and colours. */
     public boolean isTerminal() {
         return terminal;
     }
 
     /**
-     * Asks whether to go on.
+     * Prompts for confirmation.
      *
-     * @return whether the next line of standard input is y or yes
+     * @return whether the next line of standard input is "y" or "yes"
      */
     public boolean confirm(String question) throws IOException {
         out.print(question + " [y/N] ");
@@ -88,15 +85,15 @@ public final class Console {
         return answer.equals("y") || answer.equals("yes");
     }
 
-    /** Whether the reader of the output has left, as at the end of a pipe. */
+    /** Returns whether writing the output has failed, as it does on a broken pipe. */
     public boolean isCut() {
         return out.checkError();
     }
 
     /**
-     * Asks for a password: without echo at a terminal, else it is the next line of standard input.
+     * Prompts for a password without echo on a terminal, and otherwise reads the next line of standard input.
      *
-     * @throws IOException when there is none
+     * @throws IOException if no password can be read
      */
     public String readPassword(String prompt) throws IOException {
         java.io.Console terminal = ofProcess ? System.console() : null;
@@ -107,7 +104,7 @@ public final class Console {
             }
             return new String(password);
         }
-        // With the input of a terminal and another output Java has no Console.
+        // If standard input is a terminal but the output is redirected, Java provides no Console.
         try (TerminalEcho echo = ofProcess ? TerminalEcho.off() : TerminalEcho.unchanged()) {
             PrintStream shown = echo.isOff() ? err : out;
             shown.print(prompt);
@@ -119,9 +116,9 @@ public final class Console {
     }
 
     /**
-     * Starts a process that prints where this prints and reads nothing.
+     * Starts a process whose output goes to this console, and closes the pipe to its standard input.
      *
-     * @throws IOException when there is no such program
+     * @throws IOException if the program cannot be started
      */
     public Process start(ProcessBuilder builder) throws IOException {
         if (ofProcess) {
@@ -142,7 +139,7 @@ public final class Console {
         try (from) {
             from.transferTo(to);
         } catch (IOException _) {
-            // The process or the reader has ended.
+            // The process has exited, or the output was closed.
         }
     }
 

@@ -8,8 +8,8 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * The arguments of this process as UTF-8. Where the locale has no characters beyond ASCII, as in most containers, Java
- * gives a replacement character for each byte of the others; a value such as {@code é} would be stored as two of them.
+ * Recovers this process's arguments as UTF-8. In an ASCII locale, as in most containers, Java decodes each non-ASCII
+ * byte as U+FFFD, so a value such as {@code é} would be stored as two replacement characters.
  */
 public final class ProcessArguments {
 
@@ -18,7 +18,7 @@ public final class ProcessArguments {
 
     private ProcessArguments() {}
 
-    /** The same arguments, read from the system where Java could not. */
+    /** Returns the arguments, read again from {@code /proc} if Java failed to decode any of them. */
     public static List<String> readable(List<String> arguments) {
         if (arguments.stream().noneMatch(argument -> argument.contains(REPLACEMENT))) {
             return arguments;
@@ -30,7 +30,7 @@ public final class ProcessArguments {
         }
     }
 
-    /** The last arguments of a command line whose parts end with a zero byte, one char for each byte. */
+    /** Decodes the trailing arguments of a NUL-separated command line, which has one char per byte, as UTF-8. */
     static List<String> last(String commandLine, List<String> arguments) {
         List<String> all = Arrays.asList(commandLine.split("\0", -1));
         int end = all.size() - 1;

@@ -4,24 +4,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Rows below headings, in columns as wide as their widest text. Confined to one thread. */
+/** A text table whose columns are as wide as their widest cell. Confined to one thread. */
 public final class Table {
 
     private static final String GAP = "   ";
 
-    /**
-     * One text of a row.
-     *
-     * @param text what it says
-     * @param tone how it is printed
-     */
     public record Cell(String text, Optional<AnsiColours.Tone> tone) {
-        /** Printed plainly. */
         public static Cell of(String text) {
             return new Cell(text, Optional.empty());
         }
 
-        /** Printed in a tone. */
         public static Cell of(String text, AnsiColours.Tone tone) {
             return new Cell(text, Optional.of(tone));
         }
@@ -30,14 +22,13 @@ public final class Table {
     private final List<Cell> headings;
     private final List<List<Cell>> rows = new ArrayList<>();
 
-    /** A table without rows. */
     public Table(String... headings) {
         this.headings = List.of(headings).stream()
                 .map(text -> Cell.of(text, AnsiColours.Tone.STRONG))
                 .toList();
     }
 
-    /** Adds a row with a text for each heading. */
+    /** Adds a row, which must have one cell per heading. */
     public void row(List<Cell> cells) {
         if (cells.size() != headings.size()) {
             throw new IllegalArgumentException(cells.size() + " cells for " + headings.size() + " columns");

@@ -2,7 +2,7 @@ package io.e3fx.launcher.cli.terminal;
 
 import java.io.IOException;
 
-/** A terminal that does not show what is typed, until it is closed or the process ends. */
+/** Disables the terminal's echo until this object is closed or the JVM exits. */
 final class TerminalEcho implements AutoCloseable {
 
     private final boolean isOff;
@@ -15,12 +15,11 @@ final class TerminalEcho implements AutoCloseable {
         }
     }
 
-    /** Switched off if standard input is a terminal. */
+    /** Disables echo if standard input is a terminal. */
     static TerminalEcho off() {
         return new TerminalEcho(stty("-echo"));
     }
 
-    /** Left as it is. */
     static TerminalEcho unchanged() {
         return new TerminalEcho(false);
     }
@@ -37,7 +36,7 @@ final class TerminalEcho implements AutoCloseable {
         }
     }
 
-    /** Whether it could be done: not where there is no terminal, or no stty. */
+    /** Runs stty. Returns false if it is not installed or there is no terminal. */
     private static boolean stty(String setting) {
         try {
             return new ProcessBuilder("stty", setting)

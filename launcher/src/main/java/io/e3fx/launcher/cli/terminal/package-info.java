@@ -1,6 +1,6 @@
 /**
- * The process's standard streams, as a value that tests can replace ({@link io.e3fx.launcher.cli.terminal.Console}, the
- * only place that touches them), and how text looks on them.
+ * Terminal I/O and text formatting. Only {@link io.e3fx.launcher.cli.terminal.Console} accesses the standard streams,
+ * so that tests can replace them.
  */
 @NullMarked
 package io.e3fx.launcher.cli.terminal;

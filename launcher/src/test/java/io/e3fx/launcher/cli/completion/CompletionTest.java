@@ -26,12 +26,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The scripts of all our commands, in the shells themselves. */
+/** Runs the completion scripts in the real shells. */
 @Timeout(60)
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "it runs POSIX shells")
 class CompletionTest {
 
-    /** Offers are told one a line; zsh's own lists are caught where they are made. */
+    /** Scripts that print one completion candidate per line. The zsh script intercepts the completion functions. */
     private static final Map<Completion.Shell, String> ASK =
             Map.of(Completion.Shell.BASH, """
                     source "$SCRIPT"
@@ -56,7 +56,7 @@ class CompletionTest {
                     complete -C (string join ' ' -- $argv) | string replace -r '\\t.*' ''
                     """);
 
-    /** A zsh at a terminal of its own, with its real completion system; ends when the line is completed. */
+    /** Runs zsh with its real completion system on a pseudo-terminal, and exits once the line is completed. */
     private static final String ZSH_AT_A_TERMINAL = """
             zmodload zsh/zpty
             zpty z 'TERM=dumb zsh -f -i'
@@ -188,7 +188,7 @@ class CompletionTest {
         }
     }
 
-    /** With words to the right of e3fx, of which the last is being typed. */
+    /** Returns the candidates for the last of the given words, which follow {@code e3fx} on the command line. */
     private List<String> offered(Completion.Shell shell, String... words) throws IOException, InterruptedException {
         String name = shell.name().toLowerCase(Locale.ROOT);
         Assumptions.assumeTrue(isInstalled(name), name + " is not installed");

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What the comparison with etcdctl does not reach: members in trouble, and where ours differs. */
+/** Covers what the comparison with etcdctl does not: unhealthy members, and intentional differences. */
 class ClusterCommandsTest {
 
     private static final String NOBODY = "http://127.0.0.1:1";

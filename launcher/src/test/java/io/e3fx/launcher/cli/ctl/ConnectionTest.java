@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Where {@code ctl} asks, as whom, for how long, and what it says when nobody answers. */
+/** Tests the endpoints, credentials, timeouts and connection errors of {@code ctl}. */
 @Timeout(30)
 class ConnectionTest {
 

@@ -8,7 +8,7 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 
-/** What a command did. */
+/** The exit status, standard output and standard error of a command. */
 record CtlRun(int status, String out, String err) {
 
     /** Runs {@code e3fx} with these arguments. */
@@ -16,7 +16,7 @@ record CtlRun(int status, String out, String err) {
         return of(input.getBytes(StandardCharsets.UTF_8), environment, arguments);
     }
 
-    /** The same with an input that need not be text. */
+    /** Runs {@code e3fx} with binary standard input. */
     static CtlRun of(byte[] input, Map<String, String> environment, String... arguments) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         ByteArrayOutputStream err = new ByteArrayOutputStream();

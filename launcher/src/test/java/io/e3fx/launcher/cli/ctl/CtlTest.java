@@ -15,7 +15,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The output and exit status of etcdctl 3.4 with ETCDCTL_API=2, recorded, for the same answers of a member. */
+/**
+ * Checks the output and exit status against those recorded from etcdctl 3.4 with ETCDCTL_API=2 for the same responses.
+ */
 class CtlTest {
 
     private final AtomicReference<FakeMember.Script> keys = new AtomicReference<>((_, _) -> {});

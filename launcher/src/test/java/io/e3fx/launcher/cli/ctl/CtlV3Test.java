@@ -36,7 +36,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What ctl requests with ETCDCTL_API=3, and what it prints; the comparison with etcdctl has all commands. */
+/** Tests the requests and output of ctl with ETCDCTL_API=3. The comparison with etcdctl covers every command. */
 class CtlV3Test {
 
     private static final ResponseHeader HEADER = ResponseHeader.newBuilder()
@@ -274,7 +274,7 @@ class CtlV3Test {
         return WatchResponse.newBuilder().setHeader(HEADER).setCanceled(true).build();
     }
 
-    /** Puts at revision 3. */
+    /** Returns put events at revision 3. */
     private static WatchResponse events(int count, String value) {
         KeyValue.Builder pair = KeyValue.newBuilder()
                 .setKey(ByteString.copyFromUtf8("a"))
@@ -287,7 +287,7 @@ class CtlV3Test {
                 .build();
     }
 
-    /** As JSON with single quotes. */
+    /** Returns the last request as JSON with single quotes. */
     private static String lastRequest(FakeGrpcMember member) throws IOException {
         FakeGrpcMember.Call call = member.calls().getLast();
         Descriptor type = Stream.of(

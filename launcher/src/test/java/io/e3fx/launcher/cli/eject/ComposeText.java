@@ -8,8 +8,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Reads a compose file as docker compose does, as far as ours go: maps and lists by indentation, scalars that are plain or
- * between double quotes, and no variable that would be replaced. Whatever else is in the text is an error.
+ * Parses the subset of the Compose format that e3fx generates: indented maps and lists, and plain or double-quoted
+ * scalars. Anything else is an error, including a variable that Compose would interpolate.
  */
 final class ComposeText {
 
@@ -26,7 +26,7 @@ final class ComposeText {
         this.lines = lines;
     }
 
-    /** Maps, lists and strings. */
+    /** Parses the text into nested maps, lists and strings. */
     static Map<?, ?> parse(String text) {
         List<Line> lines = new ArrayList<>();
         for (String line : text.lines().toList()) {

@@ -43,7 +43,7 @@ class EjectionTest {
         return new Ejection(new ClusterLayout(folder, members), members, RUNTIME, Optional.of("1000:100"));
     }
 
-    /** What e3fx itself starts the member with. */
+    /** Returns the command line with which e3fx itself starts the member. */
     private static List<String> command(int member) {
         return NodeCommand.of(RUNTIME, EJECTION.cluster(), EJECTION.members().get(member))
                 .arguments();
@@ -134,7 +134,7 @@ class EjectionTest {
         assertThat(service).hasSize(7);
     }
 
-    /** The pattern is that of docker compose. */
+    /** Uses Docker Compose's pattern for valid project names. */
     @ParameterizedTest
     @CsvSource({"demo", "my.app", "My.App", "my-app", "a_1", "A", "1.2.3-x"})
     void everyClusterIsAProjectOfItsOwn(String cluster) {

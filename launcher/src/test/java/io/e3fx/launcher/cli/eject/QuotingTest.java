@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 
-/** Each tool's own way of reading gets back what was quoted for it. */
+/** Checks that quoted words survive a round trip through each tool's parsing rules. */
 class QuotingTest {
 
     private static final List<String> WORDS = List.of(
@@ -105,7 +105,7 @@ class QuotingTest {
         return arguments;
     }
 
-    /** Literals between single quotes and characters by number, with plus signs between them. */
+    /** Evaluates a PowerShell concatenation of single-quoted literals and character codes. */
     private static String evaluated(String expression) {
         String sum = expression.startsWith("(") ? expression.substring(1, expression.length() - 1) : expression;
         StringBuilder word = new StringBuilder();

@@ -28,7 +28,7 @@ class SystemdUnitTest {
     @TempDir(factory = AwkwardFolder.class)
     private Path folder;
 
-    /** Which looks for the program, and knows all settings. */
+    /** systemd-analyze checks that the executable exists and that all settings are valid. */
     @Test
     void systemdFindsNothingWrongWithAUnit() throws Exception {
         Assumptions.assumeTrue(Files.isExecutable(SYSTEMD_ANALYZE), "systemd-analyze is not installed");

@@ -141,7 +141,7 @@ class TlsFilesTest {
         }
     }
 
-    /** Its alert was lost with the connection, as happens when the request arrives before it is read. */
+    /** The server's TLS alert can be lost with the connection if the request arrives before the alert is read. */
     @Test
     void aConnectionOverTlsThatIsCutMayBeARefusalOfTheCertificate() throws Exception {
         SSLContext context = files("ca", "server", "server-key").context();
@@ -158,7 +158,7 @@ class TlsFilesTest {
         }
     }
 
-    /** Until its socket is closed, for the client tries a GET again. */
+    /** Loops until the server socket is closed, because the client retries a GET. */
     private static Void shakeHandsAndHangUp(SSLServerSocket server) throws IOException {
         while (true) {
             try (SSLSocket socket = (SSLSocket) server.accept()) {

@@ -11,7 +11,7 @@ import io.e3fx.launcher.client.v2.AuthClient.Put;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The bodies are those that etcd 3.4 was seen to send and to take. */
+/** The request and response bodies were recorded from etcd 3.4. */
 class AuthClientTest {
 
     private static final String READERS =

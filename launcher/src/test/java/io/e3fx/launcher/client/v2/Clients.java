@@ -7,7 +7,7 @@ import java.net.ServerSocket;
 import java.net.URI;
 import java.util.List;
 
-/** Clients of servers that a test made, and of none. */
+/** Creates clients and unreachable endpoints for tests. */
 public final class Clients {
     private Clients() {}
 
@@ -15,7 +15,7 @@ public final class Clients {
         return new V2Client(List.of(endpoints));
     }
 
-    /** A port that nobody listens on. */
+    /** Returns an endpoint whose port is closed. */
     public static Endpoint nobody() throws IOException {
         try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             return new Endpoint(URI.create("http://127.0.0.1:" + socket.getLocalPort()));

@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What etcd has answered about keys, as it was recorded: the client reads it without loss. */
+/** Checks that the client parses the recorded responses of etcd's keys API without losing information. */
 class RecordedAnswersTest {
 
     private static final Pattern INDEX = Pattern.compile("\"<i(?:\\+(\\d+))?>\"");
@@ -28,7 +28,6 @@ class RecordedAnswersTest {
     private static final Pattern TIME = Pattern.compile("<time:\\+?\\d+>");
     private static final Pattern TTL = Pattern.compile("\"<ttl:(\\d+)>\"");
 
-    /** What was answered. */
     private record Answer(int status, JsonObject body) {}
 
     @ParameterizedTest
@@ -63,7 +62,7 @@ class RecordedAnswersTest {
         }
     }
 
-    /** But for those to {@code noValueOnSuccess}, which the client never asks for. */
+    /** Omits the responses to {@code noValueOnSuccess}, which the client never sends. */
     private static List<Answer> answers(String recording) throws IOException {
         List<Answer> answers = new ArrayList<>();
         for (JsonObject conversation : read(recording).objects("cases")) {
@@ -79,7 +78,7 @@ class RecordedAnswersTest {
         return answers;
     }
 
-    /** With values in the place of what was different each time. */
+    /** Reads a recording and replaces its placeholders with concrete values. */
     private static JsonObject read(String recording) throws IOException {
         String resource = "/conformance/" + recording + ".json";
         try (InputStream in = RecordedAnswersTest.class.getResourceAsStream(resource)) {

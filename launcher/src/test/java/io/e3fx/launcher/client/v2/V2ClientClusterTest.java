@@ -16,7 +16,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** What a client learns of the cluster: members, leader, health, statistics. */
+/** Tests the cluster queries: members, leader, health and statistics. */
 @Timeout(30)
 class V2ClientClusterTest {
 

@@ -35,7 +35,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Keys, failures and moving on to another member. */
+/** Tests key requests, errors and failover. */
 @Timeout(30)
 class V2ClientTest {
 

@@ -228,7 +228,7 @@ class WatchTest {
 
     @Test
     void aStreamThatTheMemberEndsIsOverAndOneThatBreaksIsUnavailable() throws Exception {
-        // Cut only when the client has the stream: the JDK may tell a break before the headers.
+        // Disconnect only once the client has the stream, because the JDK may report the error before the headers.
         CountDownLatch bothOpen = new CountDownLatch(1);
         try (FakeMember member = new FakeMember((asked, out) -> {
                     FakeMember.begin(out, FakeMember.INDEXES);
@@ -284,7 +284,7 @@ class WatchTest {
                 + "}}\n";
     }
 
-    /** Writes blank lines, more than any socket holds: they are gone only when the client reads the body. */
+    /** Blocks until the client reads the body, by writing more blank lines than the socket buffers hold. */
     private static void untilTheClientReads(OutputStream out) throws IOException {
         String blank = (" ".repeat(1023) + "\n").repeat(1024);
         for (int written = 0; written < 32; written++) {

@@ -5,7 +5,7 @@ import io.e3fx.testkit.TestCluster;
 import io.e3fx.testkit.TestKit;
 import java.util.List;
 
-/** A cluster of the test kit, which it closes. */
+/** A cluster in the test kit. Closing this object closes the kit. */
 final class KitServers extends Servers {
 
     private final TestKit kit;

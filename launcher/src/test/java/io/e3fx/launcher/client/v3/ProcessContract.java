@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The contract, and what only makes sense with processes. */
+/** The client contract, plus the tests that need real processes. */
 abstract class ProcessContract extends ClientContract {
 
     @Test

@@ -26,7 +26,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Callable;
 
-/** A cluster that the tests of a class share, and their clients, which it closes. */
+/** A cluster shared by the tests of a class. Also closes the clients that the tests open. */
 abstract class Servers implements AutoCloseable {
 
     static final Credentials ROOT = new Credentials("root", "r");

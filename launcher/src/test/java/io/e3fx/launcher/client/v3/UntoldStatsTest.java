@@ -17,7 +17,7 @@ import io.grpc.stub.StreamObserver;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What etcd 3.5.30 answers to a user without the role root. */
+/** Simulates the responses of etcd 3.5.30 to a user without the root role. */
 class UntoldStatsTest {
 
     private static final long MEMBER = 0x2e1259d415f2a040L;
@@ -72,10 +72,10 @@ class UntoldStatsTest {
         }
     }
 
-    /** Without a quorum only the question that needs none is answered. */
+    /** Without a quorum, serves only serializable requests. */
     private static final class Members extends ClusterGrpc.ClusterImplBase {
 
-        /** Of 3.5, which these messages do not have yet. */
+        /** The number of a field that was added in 3.5, and that these generated messages lack. */
         private static final int LINEARIZABLE = 1;
 
         private final boolean hasQuorum;

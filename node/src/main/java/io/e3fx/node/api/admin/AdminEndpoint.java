@@ -47,10 +47,9 @@ public final class AdminEndpoint implements Api {
     private final AdminGuard guard;
 
     /**
-     * Administration of {@code member}.
+     * Creates the admin endpoint of {@code member}.
      *
-     * @param faults the faults on purpose; empty when they are not allowed
-     * @param guard checks the callers
+     * @param faults empty if fault injection is disabled
      */
     public AdminEndpoint(ServedMember member, Optional<FaultInjection> faults, AdminGuard guard) {
         this.member = member;
@@ -111,7 +110,7 @@ public final class AdminEndpoint implements Api {
         exchange.answerJson(200, json);
     }
 
-    /** Takes the path of a write, whatever auth and alarms allow, and changes no key or revision. */
+    /** Commits a no-op through Raft like a write, regardless of auth and alarms. Changes no key or revision. */
     private void barrier(ServerExchange exchange) {
         exchange.whenDone(
                 member.consensus().propose(new Command.Barrier(member.clock().instant())),
@@ -139,7 +138,7 @@ public final class AdminEndpoint implements Api {
                 failure -> answerFailure(exchange, failure));
     }
 
-    /** The member in the query, or else this one; empty when the query makes no sense. */
+    /** Returns the member named in the query, defaulting to this member; empty if the query is invalid. */
     private Optional<MemberId> askedMember(ServerExchange exchange) {
         try {
             RequestParameters form =

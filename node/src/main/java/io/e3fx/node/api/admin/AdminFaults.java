@@ -19,8 +19,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Orders that make things go wrong, for a member that was started with {@code --fault-injection}; others answer 409
- * (docs/administration.md). Thread-safe; nothing here blocks.
+ * Handles fault injection requests. Responds with 409 unless the member was started with {@code --fault-injection}
+ * (docs/administration.md). Thread-safe and non-blocking.
  */
 final class AdminFaults {
     private static final byte[] NO_BODY = new byte[0];
@@ -33,7 +33,7 @@ final class AdminFaults {
         this.injection = injection;
     }
 
-    /** An order that makes no sense; its message says what is expected. */
+    /** An invalid request; the message says what is expected. */
     private static final class BadOrderException extends Exception {
         private static final long serialVersionUID = 1;
 
@@ -42,7 +42,7 @@ final class AdminFaults {
         }
     }
 
-    /** {@code faults}: GET shows them, POST begins one, DELETE ends all. */
+    /** Handles {@code faults}: GET lists the active faults, POST injects a fault, DELETE clears all faults. */
     void faults(ServerExchange exchange) {
         if (injection.isEmpty()) {
             exchange.answerMessage(409, "this member was started without --fault-injection");
@@ -61,7 +61,7 @@ final class AdminFaults {
         }
     }
 
-    /** {@code clock}: POST sets by how much it is wrong. */
+    /** Handles {@code clock}: POST sets the clock skew. */
     void clock(ServerExchange exchange) {
         if (injection.isEmpty()) {
             exchange.answerMessage(409, "this member was started without --fault-injection");
@@ -152,7 +152,7 @@ final class AdminFaults {
                 return number;
             }
         } catch (NumberFormatException _) {
-            // Told below.
+            // Reported below.
         }
         throw new BadOrderException("%s must be a number from %d to %d".formatted(name, least, most));
     }

@@ -5,8 +5,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Lets callers administer a member who show its token, or the name and password of a user with all rights; never a web page,
- * whatever it shows. Thread-safe; nothing here blocks.
+ * Authorizes admin requests. A caller needs the member's admin token or the credentials of a user with the root role.
+ * Requests from web pages are always rejected. Thread-safe and non-blocking.
  */
 public final class AdminGuard {
     private static final Logger LOG = LoggerFactory.getLogger(AdminGuard.class);
@@ -15,20 +15,23 @@ public final class AdminGuard {
     private final AdminToken token;
     private final Users users;
 
-    /** Checks users that may administer the member, too. */
+    /** Authenticates users who may administer the member. */
     @FunctionalInterface
     public interface Users {
-        /** Runs {@code granted} for a caller with the right name and password, and answers 401 to all others. */
+        /** Runs {@code granted} if the caller's name and password are valid; otherwise responds with 401. */
         void require(ServerExchange exchange, Runnable granted);
     }
 
-    /** Asks the users where there is no token. */
+    /** Creates a guard that falls back to {@code users} for requests without the token. */
     public AdminGuard(AdminToken token, Users users) {
         this.token = token;
         this.users = users;
     }
 
-    /** Runs {@code granted}; or answers 403 to a web page, and 401 to all others without saying what was wrong. */
+    /**
+     * Runs {@code granted} for an authorized caller. Responds with 403 to web pages, and with 401, giving no reason, to
+     * other callers.
+     */
     void require(ServerExchange exchange, Runnable granted) {
         if (exchange.hasHeader("Origin") || exchange.hasHeader(FETCHED_BY_PAGE)) {
             LOG.debug("admin request from a web page rejected");

@@ -6,13 +6,12 @@ import io.e3fx.files.Digests;
 import io.e3fx.node.api.http.ServerExchange;
 import java.security.MessageDigest;
 
-/** The token of a member: a caller that has it may administer the member. Never shown. Immutable. */
+/** The bearer token that grants admin access to a member. Never printed. Immutable. */
 public final class AdminToken {
     private static final String SCHEME = "Bearer ";
 
     private final byte[] digest;
 
-    /** Takes the token as it is to be sent. */
     public AdminToken(String token) {
         this.digest = sha256(token);
     }
@@ -25,7 +24,7 @@ public final class AdminToken {
                 .isPresent();
     }
 
-    /** Whether that is the token; how long it takes says nothing about it. */
+    /** Compares in constant time, so that timing reveals nothing about the token. */
     boolean matches(String presented) {
         return MessageDigest.isEqual(digest, sha256(presented));
     }

@@ -1,6 +1,6 @@
 /**
- * Administration of a member beyond etcd's API, for callers with its token or the role root (docs/administration.md): the
- * state of Raft, another leader, snapshots, and faults on purpose.
+ * Member administration beyond etcd's API: Raft status, leadership transfer, snapshots and fault injection. Requires
+ * the admin token or the root role (docs/administration.md).
  */
 @NullMarked
 package io.e3fx.node.api.admin;

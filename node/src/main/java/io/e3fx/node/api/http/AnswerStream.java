@@ -1,30 +1,27 @@
 package io.e3fx.node.api.http;
 
 /**
- * The answers of a stream. The server asks for the next answers when the client has taken those before, so a slow client
- * costs little memory. The methods are called in turn, never two at a time, on changing threads; none may block.
+ * The responses of a streaming call. The server pulls more responses only after the previous ones have been written, so
+ * a slow client uses little memory. Methods are called serially, possibly on different threads, and must not block.
  *
- * @param <R> the type of the answers
+ * @param <R> the response type
  */
 public interface AnswerStream<R> {
     /**
-     * The next answer of this moment. After {@link Next.Nothing} the server asks again when {@link Call#wakeUp()} is called.
+     * Polls for the next response. After {@link Next.Nothing}, the server polls again when {@link Call#wakeUp()} is
+     * called.
      */
     Next<R> next();
 
-    /** The call is over, whatever the reason. Called once, at the end. */
+    /** Called once when the call ends, for any reason. */
     default void close() {}
 
-    /**
-     * The next answer, if there is one.
-     *
-     * @param <R> the type of the answers
-     */
+    /** The result of polling for a response. */
     sealed interface Next<R> {
-        /** An answer to send. */
+        /** A response to send. */
         record Answer<R>(R message) implements Next<R> {}
 
-        /** Nothing yet. */
+        /** No response is available yet. */
         record Nothing<R>() implements Next<R> {}
 
         /** The stream ends. */

@@ -2,19 +2,19 @@ package io.e3fx.node.api.http;
 
 import io.e3fx.node.stats.HttpMetrics;
 
-/** A part of what a member serves: some paths, and what answers there. Thread-safe; nothing in it blocks. */
+/** Handles a set of HTTP paths on a member. Implementations must be thread-safe and must not block. */
 public interface Api {
-    /** Whether a path is one of its own, be there something or not. */
+    /** Returns whether this API handles the path, even if only to respond with 404. */
     boolean serves(String path);
 
-    /** The group of endpoints under which a request for one of its paths is counted. */
+    /** Returns the endpoint group under which metrics count requests for the path. */
     HttpMetrics.Endpoint group(String path);
 
-    /** Whether answers have the CORS headers that etcd sends everybody; without them no page may use it. */
+    /** Returns whether responses carry etcd's CORS headers. Web pages cannot use an API without them. */
     default boolean isForPages() {
         return true;
     }
 
-    /** Answers a request for one of its paths, now or later. */
+    /** Responds to a request, possibly asynchronously. */
     void handle(ServerExchange exchange);
 }

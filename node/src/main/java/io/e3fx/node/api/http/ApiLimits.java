@@ -3,17 +3,16 @@ package io.e3fx.node.api.http;
 import java.time.Duration;
 
 /**
- * Bounds of the client side that are the same for all APIs.
+ * Limits on client requests that apply to all APIs.
  *
- * @param bodyBytes how much of bodies is held at a time by all connections together, the first 8 KiB of each aside: an eighth
- *     of the heap, and at least 16 MiB for the longest v2 form; beyond that a request is refused
- * @param head the request line and headers
- * @param idle how long a connection may be silent between requests or while it does not take an answer; watches may be silent
- *     for ever
- * @param rpc what gRPC and its gateway take
+ * @param bodyBytes the memory for request bodies across all connections, not counting the first 8 KiB of each; further
+ *     requests are rejected. Defaults to an eighth of the heap, and at least 16 MiB to fit the largest v2 form
+ * @param head limits on the request line and headers
+ * @param idle how long a connection may be idle between requests or stall while receiving a response; watches may be
+ *     idle indefinitely
+ * @param rpc limits for gRPC and the gateway
  */
 public record ApiLimits(long bodyBytes, Head head, Duration idle, RpcLimits rpc) {
-    /** The limits of a member. */
     public static final ApiLimits DEFAULT = new ApiLimits(
             Math.max(16L << 20, Runtime.getRuntime().maxMemory() / 8),
             new Head(4096, 64 << 10),
@@ -26,7 +25,7 @@ public record ApiLimits(long bodyBytes, Head head, Duration idle, RpcLimits rpc)
                     100_000,
                     RpcLimits.Keepalive.NONE));
 
-    /** The room for the frame of a request, as in etcd. */
+    /** The allowance for gRPC overhead on top of the request size, as in etcd. */
     private static final int ENVELOPE_BYTES = 512 << 10;
 
     /** The memory for the response buffers of all v3 calls; beyond it, responses are sent in smaller pieces. */
@@ -34,7 +33,7 @@ public record ApiLimits(long bodyBytes, Head head, Duration idle, RpcLimits rpc)
         return bodyBytes / 4;
     }
 
-    /** These limits with the configured ones for v3; the number of streams is only lowered. */
+    /** Returns a copy with the configured v3 limits. The stream limit can only be lowered. */
     public ApiLimits withRpc(int requestBytes, int maxStreams, RpcLimits.Keepalive keepalive) {
         int bytes = requestBytes + ENVELOPE_BYTES;
         RequestBody.Bounds json =
@@ -53,10 +52,10 @@ public record ApiLimits(long bodyBytes, Head head, Duration idle, RpcLimits rpc)
     }
 
     /**
-     * The request line and headers.
+     * Limits on the request line and headers.
      *
-     * @param lineBytes the longest request line: 4 KiB, as etcd's; a longer one is answered 414
-     * @param bytes the request line and all headers; more is answered 431
+     * @param lineBytes the maximum length of the request line (4 KiB, as in etcd); exceeding it yields 414
+     * @param bytes the maximum size of the request line plus all headers; exceeding it yields 431
      */
     public record Head(int lineBytes, int bytes) {}
 }

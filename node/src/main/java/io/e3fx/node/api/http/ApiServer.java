@@ -19,23 +19,20 @@ import org.slf4j.LoggerFactory;
 public final class ApiServer implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ApiServer.class);
 
-    /** For each listener one thread accepts. The selectors also parse requests and respond to small ones. */
+    /** One acceptor plus the selectors. The selectors also parse requests and respond to small ones. */
     private static final int THREADS_PER_LISTENER = 1 + ClientConnector.SELECTORS;
 
-    /** Threads beside those: for the hand-overs and long answers. */
+    /** Additional threads, for dispatched tasks and large responses. */
     private static final int OTHER_THREADS = 8;
 
     private final Server server;
     private final List<ClientConnector> connectors = new ArrayList<>();
 
     /**
-     * Puts everything together; nothing listens yet.
+     * Creates the server without binding any address.
      *
-     * @param settings what was configured
-     * @param limits what is taken at most
-     * @param metrics where requests are counted
-     * @param apis what is served, in the order in which they are asked for a path
-     * @param methods what is served over gRPC and its gateway
+     * @param apis the HTTP APIs, in the order in which they are matched against a path
+     * @param methods the methods served over gRPC and the gateway
      */
     public ApiServer(ApiSettings settings, ApiLimits limits, Metrics metrics, List<Api> apis, Rpcs methods) {
         int listeners = settings.listeners().size();
@@ -55,7 +52,7 @@ public final class ApiServer implements AutoCloseable {
         server.setErrorHandler(new JettyErrors());
         HttpConfiguration configuration = configuration(limits);
         for (ApiSettings.Listener listener : settings.listeners()) {
-            // HTTP/2 is there only for gRPC.
+            // HTTP/2 is enabled only for gRPC.
             boolean servesGrpc = !methods.isEmpty() && listener.protocols() == ApiSettings.Protocols.ALL;
             Optional<RpcLimits> http2 = servesGrpc ? Optional.of(limits.rpc()) : Optional.empty();
             ClientConnector connector = listener.address() instanceof UnixDomainSocketAddress
@@ -71,23 +68,23 @@ public final class ApiServer implements AutoCloseable {
         HttpConfiguration configuration = new HttpConfiguration();
         configuration.setSendServerVersion(false);
         configuration.setRequestHeaderSize(limits.head().bytes());
-        // Jetty keeps 100 kB for each connection: too much for many watchers.
+        // Jetty's header cache takes 100 kB per connection, which is too much with many watchers.
         configuration.setHeaderCacheSize(0);
-        // Keys are any bytes, so every target is let through; RequestTarget reads it.
+        // Keys may contain any bytes, so accept every request target; RequestTarget parses it.
         configuration.setUriCompliance(UriCompliance.UNSAFE);
-        // The target of CONNECT is no Host; Front answers it.
+        // The target of a CONNECT request need not match the Host header; RequestRouter responds to it.
         configuration.setHttpCompliance(
                 HttpCompliance.RFC9110.with("ANY_AUTHORITY", HttpCompliance.Violation.MISMATCHED_AUTHORITY));
-        // Otherwise Jetty spells the values of well-known headers (case members-post-type).
+        // Otherwise Jetty normalizes the case of well-known header values (case members-post-type).
         configuration.setHeaderCacheCaseSensitive(true);
         return configuration;
     }
 
     /**
-     * Begins to serve.
+     * Starts serving.
      *
-     * @throws IOException when an address can't be listened on; the message is one line in etcd's words, such as {@code
-     *     listen tcp 127.0.0.1:2379: bind: address already in use}
+     * @throws IOException if an address cannot be bound; the one-line message matches etcd's, such as {@code listen tcp
+     *     127.0.0.1:2379: bind: address already in use}
      */
     public void start() throws IOException {
         start("clients");
@@ -96,7 +93,7 @@ public final class ApiServer implements AutoCloseable {
     /**
      * Like {@link #start()}.
      *
-     * @param purpose what the log says is served
+     * @param purpose describes the listeners in the log
      */
     public void start(String purpose) throws IOException {
         try {
@@ -116,12 +113,12 @@ public final class ApiServer implements AutoCloseable {
         }
     }
 
-    /** The ports that are listened on, in the order of the addresses. */
+    /** Returns the bound ports, in listener order. */
     public List<Integer> ports() {
         return connectors.stream().map(ClientConnector::getLocalPort).toList();
     }
 
-    /** Ends all connections, watches too. */
+    /** Closes all connections, including those with watches. */
     @Override
     public void close() {
         connectors.forEach(ClientConnector::close);

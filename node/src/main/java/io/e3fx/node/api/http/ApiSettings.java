@@ -8,15 +8,12 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The listeners for clients, and the origins and host names that may use them. Immutable.
+ * The client listeners, and the origins and host names that may use them. Immutable.
  *
- * @param listeners where clients are served
- * @param advertisedClientUrls the URLs that members tell clients; their hosts are known names on loopback
- * @param access the allowed origins and host names
+ * @param advertisedClientUrls the URLs advertised to clients; loopback listeners accept their host names
  */
 public record ApiSettings(List<Listener> listeners, List<MemberUrl> advertisedClientUrls, Access access) {
 
-    /** Keeps copies of the lists. */
     public ApiSettings {
         listeners = List.copyOf(listeners);
         advertisedClientUrls = List.copyOf(advertisedClientUrls);
@@ -25,9 +22,9 @@ public record ApiSettings(List<Listener> listeners, List<MemberUrl> advertisedCl
     /**
      * A listener for clients.
      *
-     * @param address an IP address, where port 0 takes a free one, or the path of a Unix domain socket
-     * @param tls how it speaks TLS; plain HTTP when empty
-     * @param protocols whether it serves gRPC
+     * @param address an IP address (port 0 selects a free port) or the path of a Unix domain socket
+     * @param tls empty for plain HTTP
+     * @param protocols determines whether gRPC is served
      */
     public record Listener(SocketAddress address, Optional<ServerTls> tls, Protocols protocols) {
         /** A listener for all protocols. */
@@ -36,7 +33,7 @@ public record ApiSettings(List<Listener> listeners, List<MemberUrl> advertisedCl
         }
     }
 
-    /** What a listener speaks. */
+    /** The protocols that a listener serves. */
     public enum Protocols {
         /** HTTP/1.1, and HTTP/2 with gRPC. */
         ALL,
@@ -45,7 +42,7 @@ public record ApiSettings(List<Listener> listeners, List<MemberUrl> advertisedCl
     }
 
     /**
-     * The flags about pages and names.
+     * The allowed origins and host names.
      *
      * @param corsOrigins {@code --cors}: origins, or {@code *} for any
      * @param hostWhitelist {@code --host-whitelist}: host names, or {@code *} for any
@@ -54,7 +51,6 @@ public record ApiSettings(List<Listener> listeners, List<MemberUrl> advertisedCl
         /** etcd's defaults. */
         public static final Access DEFAULT = new Access(Set.of("*"), Set.of("*"));
 
-        /** Keeps copies. */
         public Access {
             corsOrigins = Set.copyOf(corsOrigins);
             hostWhitelist = Set.copyOf(hostWhitelist);

@@ -7,21 +7,20 @@ import java.util.Base64;
 import java.util.Optional;
 
 /**
- * The credentials of a request (RFC 7617), read as Go does: one scheme, no blanks but one, padding needed. Never shown.
- * Immutable, but for the password's bytes, which no code writes to.
+ * HTTP Basic credentials (RFC 7617), parsed as Go does: exactly one space after the scheme, and base64 padding is
+ * required. Never printed. Immutable, provided that the password array is not modified.
  */
 public sealed interface BasicCredentials {
-    /** Nothing was said: a guest. */
+    /** The request has no credentials; the caller is a guest. */
     record None() implements BasicCredentials {}
 
-    /** Something was said that is not understood. */
+    /** The header could not be parsed. */
     record Malformed() implements BasicCredentials {}
 
     /**
-     * A name and a password, neither verified.
+     * An unverified user name and password.
      *
-     * @param user the name
-     * @param password its bytes as they came
+     * @param password the bytes as received
      */
     @SuppressWarnings("ArrayRecordComponent") // never compared
     record Basic(String user, byte[] password) implements BasicCredentials {
@@ -33,12 +32,12 @@ public sealed interface BasicCredentials {
 
     String SCHEME = "Basic ";
 
-    /** The credentials in the first header {@code Authorization}. */
+    /** Parses the request's first {@code Authorization} header. */
     static BasicCredentials of(ServerExchange exchange) {
         return of(exchange.header("Authorization").orElse(""));
     }
 
-    /** Reads such a header; an empty one is none. */
+    /** Parses an {@code Authorization} header. An empty value means no credentials. */
     static BasicCredentials of(String header) {
         if (header.isEmpty()) {
             return new None();

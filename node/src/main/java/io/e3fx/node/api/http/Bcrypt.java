@@ -13,19 +13,21 @@ import java.util.function.Supplier;
 import org.springframework.security.crypto.bcrypt.BCrypt;
 
 /**
- * Hashes and checks passwords, on few threads of its own with a bounded line before them: one hash keeps a processor busy for
- * some 50 ms. The futures fail with {@link RejectedExecutionException} when the line is full. Thread-safe.
+ * Hashes and verifies passwords on a small dedicated pool with a bounded queue, because one hash takes about 50 ms of
+ * CPU time. The futures fail with {@link RejectedExecutionException} when the queue is full. Thread-safe.
  *
- * <p>Nobody has to close it: the threads end when they have nothing to do, and keep no process from ending.
+ * <p>Needs no closing: the threads exit when idle and do not keep the process alive.
  */
 public final class Bcrypt {
-    /** As in etcd. */
+    /** etcd's default cost. */
     public static final int DEFAULT_COST = 10;
 
-    /** The form without the quirks of old implementations; those of etcd ({@code $2a}) are checked all the same. */
+    /**
+     * The bcrypt version without the quirks of old implementations. etcd's {@code $2a} hashes can still be verified.
+     */
     private static final String FORM = "$2b";
 
-    /** How many bytes of a password count for bcrypt; the rest does not, in etcd, too. */
+    /** bcrypt ignores password bytes beyond this length, as it does in etcd. */
     private static final int COUNTED_BYTES = 72;
 
     private static final int IDLE_SECONDS = 60;
@@ -38,10 +40,9 @@ public final class Bcrypt {
     private final ThreadPoolExecutor threads;
 
     /**
-     * Creates it; the threads start with the first password.
+     * Creates the pool; threads start on demand.
      *
-     * @param mostThreads how many work at a time
-     * @param mostWaiting how many passwords may wait for one of them
+     * @param mostWaiting the capacity of the queue
      */
     public Bcrypt(int mostThreads, int mostWaiting, ThreadFactory factory) {
         threads = new ThreadPoolExecutor(
@@ -55,16 +56,16 @@ public final class Bcrypt {
     }
 
     /**
-     * Hashes a new password with a salt of its own.
+     * Hashes a password with a random salt.
      *
      * @param cost 4 to 31; each step doubles the time
-     * @param form turns the hash into the caller's type
+     * @param form converts the hash to the caller's type
      */
     public <T> CompletableFuture<T> hash(byte[] password, int cost, Function<String, T> form) {
         return later(() -> form.apply(BCrypt.hashpw(counted(password), BCrypt.gensalt(FORM, cost, random))));
     }
 
-    /** Whether that hash was made of that password. */
+    /** Checks whether the password matches the hash. */
     public CompletableFuture<Boolean> check(byte[] password, String hash) {
         return later(() -> BCrypt.checkpw(counted(password), hash));
     }

@@ -1,27 +1,30 @@
 package io.e3fx.node.api.http;
 
 /**
- * A stream both ways. Requests are handed over one by one, each followed by a call of {@link #next()}, so that neither side can
- * crowd out the other.
+ * A bidirectional stream. Requests are delivered one at a time, each followed by a call to {@link #next()}, so that
+ * neither direction can starve the other.
  *
- * @param <Q> the type of the requests
- * @param <R> the type of the answers
+ * @param <Q> the request type
+ * @param <R> the response type
  */
 public interface BidiStream<Q, R> extends AnswerStream<R> {
-    /** False while no further request is wanted; looked at again after {@link Call#wakeUp()}. */
+    /** Returns false to pause the delivery of requests. Checked again after {@link Call#wakeUp()}. */
     default boolean takesRequests() {
         return true;
     }
 
-    /** The client has sent this. */
+    /** Called for each request from the client. */
     void receive(Q request);
 
-    /** The client sends no more, but may still listen. */
+    /** Called when the client half-closes the stream. It may still receive responses. */
     void receivedAll();
 
-    /** Responses of this serialized size are being sent. */
+    /** Called with the serialized size of the responses that are being sent. */
     default void sending(int bytes) {}
 
-    /** The client gets this status, its own or the server's, and nothing after it. Not called when the client has gone. */
+    /**
+     * Called with the final status sent to the client, whether this stream or the server produced it. Not called if the
+     * client has disconnected.
+     */
     default void endsWith(CallStatus status) {}
 }

@@ -3,19 +3,18 @@ package io.e3fx.node.api.http;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * How many bytes of bodies that are being read or written may be held at a time, by all connections together: else some clients with
- * long bodies could fill the heap. Thread-safe; never blocks.
+ * A memory budget for bodies being read or written, shared by all connections so that clients with large bodies cannot
+ * fill the heap. Thread-safe and non-blocking.
  */
 final class BodyMemory {
     private final long bytes;
     private final AtomicLong held = new AtomicLong();
 
-    /** At most so many bytes at a time. */
     BodyMemory(long bytes) {
         this.bytes = bytes;
     }
 
-    /** Takes this many more and says true, or takes none and says false when there is no room. */
+    /** Reserves the bytes if they fit in the budget; otherwise reserves nothing and returns false. */
     boolean take(long more) {
         if (held.addAndGet(more) <= bytes) {
             return true;
@@ -24,12 +23,11 @@ final class BodyMemory {
         return false;
     }
 
-    /** Gives back what was taken. */
+    /** Releases reserved bytes. */
     void giveBack(long taken) {
         held.addAndGet(-taken);
     }
 
-    /** The bytes in use. */
     long heldBytes() {
         return held.get();
     }

@@ -3,25 +3,31 @@ package io.e3fx.node.api.http;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 
-/** One call of a client, as the method that is called sees it. Thread-safe. */
+/** The context of one RPC, as seen by the method implementation. Thread-safe. */
 public interface Call {
     /**
-     * The metadata that a client sends beside the messages, such as {@code token}; through the gateway these are the HTTP
-     * headers {@code Authorization} (the token) and {@code Grpc-Metadata-NAME}.
+     * Returns a request metadata value, such as {@code token}. The gateway takes metadata from the HTTP headers {@code
+     * Authorization} (the token) and {@code Grpc-Metadata-NAME}.
      *
-     * @param name in small letters
+     * @param name in lower case
      */
     Optional<String> metadata(String name);
 
     /**
-     * The user in the client's certificate, where that counts ({@code --client-cert-auth}); never through the gateway, as in
-     * etcd.
+     * Returns the user named by the client certificate, if {@code --client-cert-auth} is set. Always empty for gateway
+     * calls, as in etcd.
      */
     Optional<String> certifiedUser();
 
-    /** For work that grows with the data. A method is called on a thread that many clients share. */
+    /**
+     * Returns the executor for work proportional to the data size. Methods are invoked on a thread that many clients
+     * share.
+     */
     Executor pool();
 
-    /** Says that the stream's {@link AnswerStream#next()} has more to tell. On any thread, the apply thread too. */
+    /**
+     * Signals that {@link AnswerStream#next()} has more to return. May be called on any thread, including the apply
+     * thread.
+     */
     void wakeUp();
 }

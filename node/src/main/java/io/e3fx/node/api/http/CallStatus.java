@@ -1,21 +1,21 @@
 package io.e3fx.node.api.http;
 
 /**
- * How a call ended. Immutable.
+ * The final status of a gRPC call. Immutable.
  *
- * @param code the kind
- * @param message etcd's text, by which its clients know errors; empty where all went well
+ * @param message etcd's error text, which its clients use to identify errors; empty on success
  */
 public record CallStatus(StatusCode code, String message) {
-    /** All went well. */
     public static final CallStatus OK = new CallStatus(StatusCode.OK, "");
 
-    /** How Go's clients print it, such as {@code rpc error: code = PermissionDenied desc = etcdserver: permission denied}. */
+    /**
+     * Formats the status as Go clients do, such as {@code rpc error: code = PermissionDenied desc = etcdserver:
+     * permission denied}.
+     */
     public String inGo() {
         return "rpc error: code = " + code.inGo() + " desc = " + message;
     }
 
-    /** True when all went well. */
     public boolean isOk() {
         return code == StatusCode.OK;
     }

@@ -6,8 +6,8 @@ import org.eclipse.jetty.io.Content;
 import org.eclipse.jetty.util.Callback;
 
 /**
- * How one call's messages are read from and written to HTTP. Its {@link ServerCall} uses it in turn; only {@link #metadata} and
- * {@link #certifiedUser} are for any thread.
+ * Reads and writes one call's messages over HTTP. Its {@link ServerCall} uses it serially; only {@link #metadata} and
+ * {@link #certifiedUser} are thread-safe.
  */
 interface CallWire<Q, R> {
     /** See {@link Call#metadata}. */
@@ -18,7 +18,7 @@ interface CallWire<Q, R> {
         return Optional.empty();
     }
 
-    /** Reads what the client has sent since the last time. */
+    /** Polls for the next input from the client. */
     Heard<Q> read();
 
     /** Whether a write may have more than one response. */
@@ -40,24 +40,24 @@ interface CallWire<Q, R> {
     /** Ends the call. */
     void end(CallStatus status, Callback callback);
 
-    /** Gives back what was read and not used. */
+    /** Releases buffered input that was not consumed. */
     void release();
 
-    /** The next thing from the client. */
+    /** The result of polling for client input. */
     sealed interface Heard<Q> {
-        /** A whole request. */
+        /** A complete request. */
         record Message<Q>(Q request) implements Heard<Q> {}
 
-        /** Nothing yet. */
+        /** No complete request is available yet. */
         record Nothing<Q>() implements Heard<Q> {}
 
-        /** The client sends no more. */
+        /** The client has half-closed the stream. */
         record End<Q>() implements Heard<Q> {}
 
-        /** Something that ends the call. */
+        /** The input was rejected; the call ends with this status. */
         record Refused<Q>(CallStatus status) implements Heard<Q> {}
 
-        /** The stream broke off. */
+        /** The transport failed. */
         record Broken<Q>(Throwable cause) implements Heard<Q> {}
     }
 }

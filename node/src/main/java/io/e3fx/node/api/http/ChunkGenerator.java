@@ -20,7 +20,7 @@ final class ChunkGenerator extends HttpGenerator {
     private long unwrittenChunkBytes;
     private boolean isCrlfDue;
 
-    /** Makes one chunk of the next writes, which together must have exactly this length. */
+    /** Combines the next writes into one chunk. Their lengths must add up to exactly {@code bytes}. */
     void announceChunk(long bytes) {
         nextChunkBytes = bytes;
     }
@@ -55,7 +55,7 @@ final class ChunkGenerator extends HttpGenerator {
         return Result.FLUSH;
     }
 
-    /** What precedes content of this length, or follows a chunk when the length is 0. */
+    /** Returns the framing to write before content of this length, or the chunk terminator if the length is 0. */
     private String framing(int length) {
         if (length == 0) {
             isCrlfDue = false;

@@ -7,11 +7,14 @@ import org.eclipse.jetty.io.EndPoint.SslSessionData;
 import org.eclipse.jetty.server.ConnectionMetaData;
 import org.eclipse.jetty.server.Request;
 
-/** The certificate that a client has shown in the TLS handshake, which has checked it. */
+/** Reads the client certificate that was verified in the TLS handshake. */
 final class ClientCertificate {
     private ClientCertificate() {}
 
-    /** The user that it names, where that counts ({@code --client-cert-auth}). etcd looks at the authorities' names, too. */
+    /**
+     * Returns the certificate's common name, if {@code --client-cert-auth} is set. etcd also considers the names of the
+     * CAs.
+     */
     static Optional<String> userName(Request request) {
         ConnectionMetaData client = request.getConnectionMetaData();
         if (!(client.getConnector() instanceof ClientConnector connector) || !connector.namesUsers()) {

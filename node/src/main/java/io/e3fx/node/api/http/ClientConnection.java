@@ -14,15 +14,15 @@ import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.internal.HttpConnection;
 
 /**
- * An HTTP/1.1 connection that departs from Jetty's in its {@link ChunkGenerator} and in two other things.
+ * An HTTP/1.1 connection that differs from Jetty's by using a {@link ChunkGenerator}, and in two other ways.
  *
- * <p>It leaves the target of a request alone. Jetty would read it as a file's path and refuse some that
- * etcd serves or redirects, such as {@code /..} (case path-dots) and {@code /..;x}; it is shown {@code /?TARGET} instead, and
- * {@link RequestTarget} reads the target.
+ * <p>It does not interpret the request target. Jetty would parse it as a file path and reject some targets that etcd
+ * serves or redirects, such as {@code /..} (case path-dots) and {@code /..;x}. Jetty is given {@code /?TARGET} instead,
+ * and {@link RequestTarget} parses the target.
  *
- * <p>One thread at a time reads. After a malformed request Jetty (12.1.14) may let a second one in while the first is about to leave;
- * both give the buffer back to the pool, and from then on two connections share it: clients get errors and parts of answers that
- * are not theirs.
+ * <p>Only one thread reads at a time. After a malformed request, Jetty (12.1.14) may start a second reader before the
+ * first has returned. Both then release the buffer to the pool, so two connections end up sharing it, and clients
+ * receive errors and parts of each other's responses.
  */
 final class ClientConnection extends HttpConnection {
     private static final String WRAPPING = "/?";
@@ -34,7 +34,7 @@ final class ClientConnection extends HttpConnection {
         super(configuration, connector, endPoint);
     }
 
-    /** The target as it was sent; etcd takes a {@code #} for part of it (case path-fragment). */
+    /** Returns the raw request target. etcd treats {@code #} as part of the target (case path-fragment). */
     static String target(Request request) {
         HttpURI wrapped = request.getHttpURI();
         if (request.getConnectionMetaData().getHttpVersion() == HttpVersion.HTTP_2) {
@@ -44,7 +44,7 @@ final class ClientConnection extends HttpConnection {
         if (wrapped.getFragment() != null) {
             return query + "#" + wrapped.getFragment();
         }
-        return query.isEmpty() ? "/" : query; // there is none with CONNECT
+        return query.isEmpty() ? "/" : query; // CONNECT has no query
     }
 
     /** The generator that writes the response; empty over HTTP/2. */
@@ -59,10 +59,7 @@ final class ClientConnection extends HttpConnection {
         return new ChunkGenerator();
     }
 
-    /**
-     * Lets one thread read at a time. No code in here waits for another request, so a thread waits for the lock only for a
-     * moment.
-     */
+    /** Serializes reads. Nothing under the lock waits for another request, so the lock is held only briefly. */
     @Override
     public void onFillable() {
         synchronized (reading) {
@@ -71,8 +68,8 @@ final class ClientConnection extends HttpConnection {
     }
 
     /**
-     * Wraps the target. Jetty wants a host and a port with CONNECT, and would log others; CONNECT is not served in any case.
-     * PRI is no request, but the beginning of HTTP/2.
+     * Wraps the request target. CONNECT, which is never served, gets a placeholder, because Jetty logs any target that
+     * is not a host and port. PRI is the HTTP/2 preface and is passed through.
      */
     @Override
     protected HttpStreamOverHTTP1 newHttpStream(String method, String uri, HttpVersion version) {
@@ -83,7 +80,7 @@ final class ClientConnection extends HttpConnection {
         return super.newHttpStream(method, wrapped, version);
     }
 
-    /** Makes such connections. Thread-safe. */
+    /** Creates client connections. Thread-safe. */
     static final class Factory extends HttpConnectionFactory {
         Factory(HttpConfiguration configuration) {
             super(configuration);

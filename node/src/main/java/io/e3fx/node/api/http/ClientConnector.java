@@ -25,19 +25,22 @@ import org.slf4j.LoggerFactory;
 sealed class ClientConnector extends ServerConnector permits UnixConnector {
     private static final Logger LOG = LoggerFactory.getLogger(ClientConnector.class);
 
-    /** How many connections may wait to be accepted, as many as etcd's: a burst of watchers is not turned away. */
+    /** The same accept backlog as etcd's, so that a burst of watchers is not refused. */
     static final int WAITING_CONNECTIONS = 4096;
 
-    /** Half of the CPUs: Raft and the other members of a local cluster need the rest. One alone would limit reads. */
+    /**
+     * Half of the CPUs: Raft and the other members of a local cluster need the rest. A single selector would limit read
+     * throughput.
+     */
     static final int SELECTORS = Math.clamp(Runtime.getRuntime().availableProcessors() / 2, 2, 4);
 
     private final SocketAddress address;
     private final Optional<ServerTls> tls;
 
     /**
-     * Creates it; it listens when it is started.
+     * Creates the connector without binding it.
      *
-     * @param http2 the limits of HTTP/2; empty for HTTP/1.1 alone
+     * @param http2 the HTTP/2 limits; empty to serve only HTTP/1.1
      */
     ClientConnector(
             Server server, ApiSettings.Listener listener, HttpConfiguration configuration, Optional<RpcLimits> http2) {
@@ -75,25 +78,24 @@ sealed class ClientConnector extends ServerConnector permits UnixConnector {
         return protocols.toArray(ConnectionFactory[]::new);
     }
 
-    /** True when it speaks TLS. */
+    /** Returns whether this listener uses TLS. */
     boolean isSecure() {
         return tls.isPresent();
     }
 
-    /** True when the common name in a client's certificate is that of a user. */
+    /** Returns whether the common name of a client certificate identifies a user. */
     boolean namesUsers() {
         return tls.isPresent() && tls.get().namesUsers();
     }
 
-    /** True when only this machine can reach it. */
     boolean isOnLoopback() {
         return address instanceof InetSocketAddress inet && inet.getAddress().isLoopbackAddress();
     }
 
     /**
-     * Takes the port.
+     * Binds the address.
      *
-     * @throws IOException when that fails; the message is one line that names the address and the reason
+     * @throws IOException with a one-line message that names the address and the reason
      */
     void listen() throws IOException {
         try {
@@ -116,7 +118,7 @@ sealed class ClientConnector extends ServerConnector permits UnixConnector {
         return "tcp " + (host.contains(":") ? "[" + host + "]" : host) + ":" + getPort();
     }
 
-    /** Finds out by itself when the machine of an idle client has vanished. */
+    /** Enables TCP keep-alive to detect idle clients whose host has become unreachable. */
     @Override
     protected void configure(Socket socket) {
         super.configure(socket);

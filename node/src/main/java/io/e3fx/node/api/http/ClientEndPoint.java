@@ -12,7 +12,7 @@ import org.eclipse.jetty.io.SocketChannelEndPoint;
 import org.eclipse.jetty.util.BufferUtil;
 import org.eclipse.jetty.util.thread.Scheduler;
 
-/** A client's connection without TLS, or below it. Thread-safe. */
+/** The socket-level end point of a client connection, underneath TLS if that is used. Thread-safe. */
 final class ClientEndPoint extends SocketChannelEndPoint implements DisconnectNotice {
     private final DisconnectWatch disconnectWatch;
     private final HeldWrites writes = new HeldWrites(buffers -> super.flush(buffers));
@@ -24,7 +24,7 @@ final class ClientEndPoint extends SocketChannelEndPoint implements DisconnectNo
         disconnectWatch = new DisconnectWatch(this, this::read, executor);
     }
 
-    /** The writes of the socket below {@code endPoint}, which may be that of TLS. */
+    /** Returns the write buffer of the socket underneath {@code endPoint}, which may be a TLS end point. */
     static HeldWrites writesBelow(EndPoint endPoint) {
         return endPoint instanceof EndPoint.Wrapper tls
                 ? writesBelow(tls.unwrap())
@@ -63,7 +63,10 @@ final class ClientEndPoint extends SocketChannelEndPoint implements DisconnectNo
         return disconnectWatch.fill(buffer);
     }
 
-    /** Jetty reads until nothing comes. After a short read that is one more system call, and the selector reports new bytes anyway. */
+    /**
+     * Skips the read that follows a short read. Jetty reads until it gets no bytes, which costs an extra system call,
+     * and the selector reports new bytes anyway.
+     */
     private int read(ByteBuffer buffer) throws IOException {
         if (isDrained) {
             isDrained = false;

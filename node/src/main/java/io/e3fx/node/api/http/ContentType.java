@@ -5,7 +5,7 @@ import org.eclipse.jetty.http.HttpField;
 import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.http.PreEncodedHttpField;
 
-/** The form of an answer, as its header says. */
+/** The {@code Content-Type} of a response. */
 public enum ContentType {
     JSON("application/json"),
     JSON_UTF8("application/json; charset=utf-8"),
@@ -13,14 +13,14 @@ public enum ContentType {
     TEXT("text/plain; charset=utf-8"),
     HTML("text/html; charset=utf-8");
 
-    @SuppressWarnings("ImmutableEnumChecker") // a field never changes
+    @SuppressWarnings("ImmutableEnumChecker") // HttpField is immutable
     private final HttpField field;
 
     ContentType(String text) {
         field = new PreEncodedHttpField(HttpHeader.CONTENT_TYPE, text);
     }
 
-    /** The header, encoded once. */
+    /** Returns the pre-encoded header. */
     HttpField field() {
         return field;
     }

@@ -3,13 +3,13 @@ package io.e3fx.node.api.http;
 import com.google.protobuf.Message;
 import io.e3fx.node.stats.CallMetrics;
 
-/** A call that is counted when it begins and when it ends, with the bytes of its messages. */
+/** Records metrics for a call: its start, its end and the size of its messages. */
 final class CountedBidiStream<Q extends Message, R extends Message> implements BidiStream<Q, R> {
     private final BidiStream<Q, R> conversation;
     private final CallMetrics.Method calls;
     private final long startNanos = System.nanoTime();
 
-    /** The status that counts when the client goes. */
+    /** Remains CANCELLED if the client disconnects. */
     private StatusCode outcome = StatusCode.CANCELLED;
 
     CountedBidiStream(BidiStream<Q, R> conversation, CallMetrics.Method calls) {

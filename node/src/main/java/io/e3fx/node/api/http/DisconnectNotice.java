@@ -4,12 +4,12 @@ import java.util.Optional;
 import org.eclipse.jetty.http.HttpVersion;
 import org.eclipse.jetty.server.Request;
 
-/** A client's connection that can tell when the client goes while its request is still open. Thread-safe. */
+/** A connection that can detect a client disconnect while a request is in progress. Thread-safe. */
 interface DisconnectNotice {
 
     /**
-     * The connection of a request; empty where something lies between it and the network, and over HTTP/2, which reads on
-     * and tells its requests by itself.
+     * Returns the request's connection. Empty if its end point does not support detection, and for HTTP/2, which keeps
+     * reading and notifies its requests itself.
      */
     static Optional<DisconnectNotice> of(Request request) {
         if (request.getConnectionMetaData().getHttpVersion() == HttpVersion.HTTP_2) {
@@ -20,9 +20,12 @@ interface DisconnectNotice {
                 : Optional.empty();
     }
 
-    /** Calls {@code action} once when the client closes its side, until {@link #stopLooking}. One at a time. */
+    /**
+     * Runs {@code action} once if the client closes its side before {@link #stopLooking} is called. Only one action can
+     * be registered at a time.
+     */
     void whenPeerGoes(Runnable action);
 
-    /** From now on bytes are left to the next reader. */
+    /** Stops detection and leaves further input to the next reader. */
     void stopLooking();
 }

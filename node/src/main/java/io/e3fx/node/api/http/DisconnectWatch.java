@@ -11,18 +11,18 @@ import org.eclipse.jetty.util.Callback;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Notices when a client goes while its request is open. Jetty reads nothing over HTTP/1.1 meanwhile, so watchers of clients
- * long gone would pile up. Other bytes (pipelined requests) are kept for the next reader, up to a bound; a client that sends
- * more counts as gone, and so does one that closes only its sending half, as in etcd. The end point passes its reading on to
- * this class. Thread-safe.
+ * Detects a client disconnect while a request is in progress. Jetty does not read from an HTTP/1.1 connection during
+ * that time, so the watchers of disconnected clients would accumulate. Pipelined requests are buffered for the next
+ * reader, up to a limit. A client that exceeds the limit is treated as disconnected, as is one that half-closes the
+ * connection (as in etcd). The end point delegates its reads to this class. Thread-safe.
  */
 final class DisconnectWatch {
     private static final byte[] NOTHING = {};
 
-    /** How many bytes are kept: a whole request line. A client has no reason to send more behind a request that waits. */
+    /** Enough for a whole request line. A client has no reason to send more after a pending request. */
     private static final int MOST_AHEAD_BYTES = 4 << 10;
 
-    /** How the end point itself reads. */
+    /** The end point's underlying read operation. */
     @FunctionalInterface
     interface Reading {
         int fill(ByteBuffer buffer) throws IOException;
@@ -33,10 +33,10 @@ final class DisconnectWatch {
     private final Executor executor;
     private final Object lock = new Object();
 
-    /** The look under way; guarded by the lock. */
+    /** The active probe; guarded by the lock. */
     private @Nullable Look look;
 
-    /** The bytes that were read while looking; guarded by the lock. */
+    /** The bytes that the probe has read ahead; guarded by the lock. */
     private byte[] ahead = NOTHING;
 
     DisconnectWatch(AbstractEndPoint endPoint, Reading reading, Executor executor) {
@@ -64,7 +64,7 @@ final class DisconnectWatch {
         }
     }
 
-    /** Reads for the connection: first what was read ahead. */
+    /** Reads on behalf of the connection, returning read-ahead bytes first. */
     int fill(ByteBuffer buffer) throws IOException {
         synchronized (lock) {
             if (ahead.length > 0) {
@@ -77,7 +77,9 @@ final class DisconnectWatch {
         return reading.fill(buffer);
     }
 
-    /** Wakes the reader up when something is there already; false when the end point has to. */
+    /**
+     * Wakes the reader if read-ahead bytes are available. Returns false if the end point must wait for input instead.
+     */
     boolean wakesReader() {
         synchronized (lock) {
             if (look != null || ahead.length == 0) {
@@ -107,8 +109,8 @@ final class DisconnectWatch {
                     return;
                 }
                 if (readAhead()) {
-                    // Under the lock: after end() this would take the place of the connection's own read, which closes
-                    // it.
+                    // Must hold the lock: after end(), this would displace the connection's own read and close the
+                    // connection.
                     endPoint.tryFillInterested(this);
                     return;
                 }
@@ -117,7 +119,7 @@ final class DisconnectWatch {
             action.run();
         }
 
-        /** False at the end, and when too much has come. */
+        /** Returns false at end of stream or when the read-ahead buffer is full. */
         private boolean readAhead() {
             ByteBuffer more = BufferUtil.allocate(MOST_AHEAD_BYTES - ahead.length);
             try {
@@ -125,7 +127,7 @@ final class DisconnectWatch {
                     return false;
                 }
             } catch (IOException _) {
-                return false; // reset: gone too
+                return false; // a reset is also a disconnect
             }
             if (more.hasRemaining()) {
                 int known = ahead.length;

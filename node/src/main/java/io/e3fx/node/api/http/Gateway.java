@@ -11,7 +11,7 @@ final class Gateway implements Api {
     private static final String ROOT = "/v3";
     private static final String PREFIX = "/v3/";
 
-    /** The same API, by the name that it had before 3.4. */
+    /** The prefix used before etcd 3.4. */
     private static final String OLD_PREFIX = "/v3beta/";
 
     private static final CallStatus UNKNOWN_PATH = new CallStatus(StatusCode.NOT_FOUND, "Not Found");
@@ -20,7 +20,6 @@ final class Gateway implements Api {
     private final Rpcs methods;
     private final RpcLimits limits;
 
-    /** Serves these methods. */
     Gateway(Rpcs methods, RpcLimits limits) {
         this.methods = methods;
         this.limits = limits;
@@ -70,7 +69,7 @@ final class Gateway implements Api {
             return;
         }
         Optional<Duration> timeout = given.filter(time -> !time.isZero());
-        // Over HTTP/1.1 no answer comes before the end of the requests, so all are read first.
+        // Over HTTP/1.1, no response is sent before the request body ends, so read all requests first.
         exchange.readBody(
                 limits.json(),
                 new RequestBody.Answers(

@@ -3,10 +3,11 @@ package io.e3fx.node.api.http;
 import java.util.Optional;
 
 /**
- * Tells what is wrong with a JSON text, in the words of etcd's decoder (case members-post-bad-json). Confined to one thread.
+ * Validates JSON syntax and reports errors with the messages of etcd's decoder (case members-post-bad-json). Confined
+ * to one thread.
  */
 public final class GoSyntax {
-    /** Deeper ones are refused; as Go's. */
+    /** Go's nesting limit. */
     private static final int MOST_LEVELS = 10_000;
 
     private static final int END = -1;
@@ -19,7 +20,7 @@ public final class GoSyntax {
         this.at = at;
     }
 
-    /** The first problem, or empty when the text is one JSON value. */
+    /** Returns the first syntax error, or empty if the text is a single valid JSON value. */
     public static Optional<String> problem(byte[] text) {
         try {
             GoSyntax syntax = new GoSyntax(text, 0);
@@ -34,8 +35,8 @@ public final class GoSyntax {
     }
 
     /**
-     * The end of the first value behind {@code from}. It ignores what follows, and reports a text that ends too early in
-     * other words than {@link #problem}: so does Go for texts that may hold more than a value.
+     * Returns the end offset of the first value at or after {@code from}, ignoring any text that follows. Like Go's
+     * streaming decoder, it reports truncated input with a different message than {@link #problem}.
      */
     static int end(byte[] text, int from) throws WrongException {
         GoSyntax syntax = new GoSyntax(text, from);
@@ -47,7 +48,7 @@ public final class GoSyntax {
         }
     }
 
-    /** Level by level in a loop: a text of many brackets must not overflow the stack. */
+    /** Iterative, so that deeply nested input cannot overflow the stack. */
     private void firstValue() throws WrongException {
         StringBuilder open = new StringBuilder();
         do {
@@ -58,7 +59,7 @@ public final class GoSyntax {
         } while (!open.isEmpty());
     }
 
-    /** Reads a value, or only the beginning of an object or array; true when something in it comes next. */
+    /** Reads a value, or only the start of a non-empty object or array. Returns true if a nested value comes next. */
     private boolean value(StringBuilder open) throws WrongException {
         int first = afterBlanks();
         switch (first) {
@@ -97,7 +98,7 @@ public final class GoSyntax {
         return false;
     }
 
-    /** Reads what follows a value: the ends of the objects and lists around it, up to a comma. */
+    /** Reads the closing brackets after a value, up to the next comma. */
     private void closeAll(StringBuilder open) throws WrongException {
         while (!open.isEmpty()) {
             boolean inObject = open.charAt(open.length() - 1) == '{';
@@ -224,13 +225,13 @@ public final class GoSyntax {
         return peek() == END ? new WrongException("unexpected end of JSON input") : wrongInside(where);
     }
 
-    /** The problem in a place where no blank can stand: Go takes the end there for a blank. */
+    /** Creates an error for a position inside a token, where Go reports the end of input as a space. */
     private WrongException wrongInside(String where) {
         int found = peek() == END ? ' ' : peek();
         return new WrongException("invalid character " + GoText.quotedCharacter(found) + " " + where);
     }
 
-    /** The text is no JSON. */
+    /** The text is not valid JSON. */
     static final class WrongException extends Exception {
         private static final long serialVersionUID = 1L;
 

@@ -4,11 +4,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.e3fx.text.GoFormat;
 
-/** How Go's libraries, and so etcd, treat invalid UTF-8 and quote a character. */
+/** Handles invalid UTF-8 and quotes characters the same way as Go, and therefore etcd. */
 public final class GoText {
     private GoText() {}
 
-    /** These bytes as a text, with one U+FFFD for each byte that is no UTF-8. */
+    /** Decodes UTF-8, replacing each invalid byte with U+FFFD. */
     public static String decoded(byte[] text) {
         StringBuilder decoded = new StringBuilder(text.length);
         int at = 0;
@@ -24,7 +24,7 @@ public final class GoText {
         return decoded.toString();
     }
 
-    /** With U+FFFD in place of each half of a pair that stands alone, so that it can be written as UTF-8. */
+    /** Replaces each unpaired surrogate with U+FFFD, so that the text can be encoded as UTF-8. */
     public static String withoutHalves(String text) {
         StringBuilder whole = new StringBuilder(text.length());
         text.codePoints()
@@ -33,7 +33,7 @@ public final class GoText {
         return whole.toString();
     }
 
-    /** One byte in single quotes, taken for the character of that number. */
+    /** Formats a byte, interpreted as a code point, as a Go character literal. */
     public static String quotedCharacter(int octet) {
         if (octet == '\'' || octet == '\\') {
             return "'\\" + (char) octet + "'";

@@ -9,13 +9,15 @@ import org.eclipse.jetty.io.Content;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Cuts what a client sends into messages: each stands behind a byte that says whether it is compressed, and four with its length.
- * Confined to the turns of its call.
+ * Splits client input into gRPC messages, each prefixed by a one-byte compression flag and a four-byte length. Not
+ * thread-safe; its call uses it serially.
  */
 final class GrpcFrames {
     static final int HEAD_BYTES = 5;
 
-    /** The first bytes of a message, which do not count; a longer message gets room as it comes. */
+    /**
+     * Buffers up to this size do not count against the memory budget. Larger messages reserve memory as they arrive.
+     */
     private static final int FIRST_BYTES = 8 << 10;
 
     private final Content.Source source;
@@ -28,7 +30,7 @@ final class GrpcFrames {
     private long taken;
     private Content.@Nullable Chunk chunk;
 
-    /** How the client packs messages whose first byte says that they are packed. */
+    /** The encoding of messages whose compression flag is set. */
     enum Compression {
         NONE,
         GZIP
@@ -41,7 +43,7 @@ final class GrpcFrames {
         this.memory = memory;
     }
 
-    /** The next message's bytes, unpacked. */
+    /** Polls for the next message and decompresses it if necessary. */
     CallWire.Heard<byte[]> next() {
         while (true) {
             Content.Chunk current = chunk;
@@ -76,7 +78,7 @@ final class GrpcFrames {
         }
     }
 
-    /** Makes room for as much as there is, within that which all connections share. */
+    /** Grows the buffer for the available bytes. Returns false if the shared memory budget is exhausted. */
     private boolean makeRoom(int available) {
         int wanted = (int) bytesToCome();
         int needed = length + Math.min(wanted - length, available);
@@ -93,7 +95,7 @@ final class GrpcFrames {
         return true;
     }
 
-    /** Takes what belongs to the message that is being read; true when it is there as a whole. */
+    /** Consumes the bytes that belong to the current message. Returns true if the message is complete. */
     private boolean take(ByteBuffer bytes) {
         if (head.hasRemaining()) {
             return false;
@@ -105,7 +107,7 @@ final class GrpcFrames {
         return length == wanted;
     }
 
-    /** The length of the message that is being read; 0 while that is not known. */
+    /** Returns the length of the current message, or 0 until its prefix has been read. */
     private long bytesToCome() {
         return head.hasRemaining() ? 0 : Integer.toUnsignedLong(head.getInt(1));
     }
@@ -158,7 +160,7 @@ final class GrpcFrames {
         return bytesToCome() > limit;
     }
 
-    /** Gives back what was read and not used. */
+    /** Releases buffered input that was not consumed. */
     void release() {
         releaseChunk();
         letGo();

@@ -15,7 +15,7 @@ import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.Callback;
 
-/** Serves the methods over gRPC, and leaves other requests alone. Thread-safe; nothing here blocks. */
+/** Handles gRPC requests and leaves all others to the next handler. Thread-safe and non-blocking. */
 final class GrpcHandler extends Handler.Abstract.NonBlocking {
     private static final String TYPE = "application/grpc";
     private static final HttpField TYPE_FIELD = new PreEncodedHttpField(HttpHeader.CONTENT_TYPE, TYPE);
@@ -25,18 +25,13 @@ final class GrpcHandler extends Handler.Abstract.NonBlocking {
     private final RpcLimits limits;
     private final Resources resources;
 
-    /**
-     * Serves these methods.
-     *
-     * @param resources shared with other requests
-     */
     GrpcHandler(Rpcs methods, RpcLimits limits, Resources resources) {
         this.methods = methods;
         this.limits = limits;
         this.resources = resources;
     }
 
-    /** Whether this is a request over gRPC. Without methods no gRPC is served. */
+    /** Returns whether this is a gRPC request. Always false if no methods are registered. */
     private boolean serves(Request request) {
         if (methods.isEmpty() || request.getConnectionMetaData().getHttpVersion() != HttpVersion.HTTP_2) {
             return false;

@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** How gRPC writes texts and durations in headers. */
+/** The encoding of text and durations in gRPC headers. */
 final class GrpcText {
     private static final Pattern TIMEOUT = Pattern.compile("([0-9]{1,8})([HMSmun])");
     private static final Pattern GATEWAY_TIMEOUT = Pattern.compile("([+-]?[0-9]{1,18})([HMSmun])");
@@ -18,7 +18,7 @@ final class GrpcText {
 
     private GrpcText() {}
 
-    /** The text as UTF-8, with {@code %XX} for all but ASCII's printable letters. */
+    /** Encodes text as UTF-8, percent-encoding {@code %} and every byte that is not printable ASCII. */
     static String encoded(String text) {
         StringBuilder encoded = new StringBuilder(text.length());
         for (byte letter : text.getBytes(UTF_8)) {
@@ -31,7 +31,7 @@ final class GrpcText {
         return encoded.toString();
     }
 
-    /** The time in {@code grpc-timeout}, such as {@code 100m}; empty when it cannot be read. */
+    /** Parses a {@code grpc-timeout} value, such as {@code 100m}; empty if it is malformed. */
     static Optional<Duration> timeout(String text) {
         Matcher matcher = TIMEOUT.matcher(text);
         return matcher.matches()
@@ -39,7 +39,7 @@ final class GrpcText {
                 : Optional.empty();
     }
 
-    /** The same through the gateway, which also takes a sign and more digits. */
+    /** Parses the timeout of a gateway request, which may also have a sign and more digits. */
     static Optional<Duration> gatewayTimeout(String text) {
         Matcher matcher = GATEWAY_TIMEOUT.matcher(text);
         if (!matcher.matches()) {

@@ -15,7 +15,10 @@ import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.BufferUtil;
 import org.eclipse.jetty.util.Callback;
 
-/** A call over gRPC: messages in frames, the status in the trailers, or in the headers where no message came before it. */
+/**
+ * The gRPC transport of a call. Messages are length-prefixed. The status is sent in the trailers, or in the headers if
+ * no message was sent.
+ */
 final class GrpcWire<Q extends Message, R extends Message> implements CallWire<Q, R> {
     private static final String STATUS = "grpc-status";
     private static final HttpField OK = new PreEncodedHttpField(STATUS, "0");
@@ -71,7 +74,8 @@ final class GrpcWire<Q extends Message, R extends Message> implements CallWire<Q
     }
 
     /**
-     * Never the last write: Jetty (12.1.14) would send the trailers before the rest of a message that does not go out at once.
+     * Never marks the write as last: Jetty (12.1.14) would send the trailers before the rest of a partially written
+     * message.
      */
     @Override
     public void write(List<R> messages, Callback callback) {
@@ -89,7 +93,8 @@ final class GrpcWire<Q extends Message, R extends Message> implements CallWire<Q
             CallWire.super.writeAndEnd(messages, status, callback);
         } finally {
             if (!writes.release()) {
-                // The socket is full. Any frame makes Jetty wait for it and write again, and the rest goes out first.
+                // The socket buffer is full. Sending any frame makes Jetty wait until it is writable, and the buffered
+                // bytes go out first.
                 connection.getSession().ping(new PingFrame(false), Callback.NOOP);
             }
         }
@@ -119,7 +124,7 @@ final class GrpcWire<Q extends Message, R extends Message> implements CallWire<Q
         response.write(true, BufferUtil.EMPTY_BUFFER, callback);
     }
 
-    /** Ends a call of which nothing but the status is known. */
+    /** Ends a call with a trailers-only response. */
     static void refuse(Response response, CallStatus status, Callback callback) {
         end(status, response.getHeaders());
         response.write(true, BufferUtil.EMPTY_BUFFER, callback);

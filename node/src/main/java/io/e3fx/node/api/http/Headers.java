@@ -3,7 +3,7 @@ package io.e3fx.node.api.http;
 import org.eclipse.jetty.http.HttpField;
 import org.eclipse.jetty.http.PreEncodedHttpField;
 
-/** The header fields that do not change, encoded once. */
+/** Constant header fields, pre-encoded. */
 final class Headers {
     static final HttpField NO_SNIFF = new PreEncodedHttpField("X-Content-Type-Options", "nosniff");
     static final HttpField ALLOW_HEADERS =

@@ -5,7 +5,7 @@ import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Joins small writes to a socket into one, between {@link #hold} and {@link #release}. Held bytes always go out before later
+ * Coalesces small socket writes between {@link #hold} and {@link #release}. Held bytes are always sent before later
  * ones. Thread-safe.
  */
 final class HeldWrites {
@@ -14,10 +14,10 @@ final class HeldWrites {
     /** Space for the trailers that follow a response. */
     private static final int SPARE_BYTES = 64;
 
-    /** A socket that does not block. */
+    /** A non-blocking socket. */
     @FunctionalInterface
     interface Socket {
-        /** Writes as much as the socket takes; true if that was everything. */
+        /** Writes as many bytes as the socket accepts. Returns true if all were written. */
         boolean flush(ByteBuffer... buffers) throws IOException;
     }
 
@@ -36,16 +36,16 @@ final class HeldWrites {
     }
 
     /**
-     * Ends one {@link #hold} and writes what is held.
+     * Ends one {@link #hold} and writes the held bytes.
      *
-     * @return false if bytes are left, which only the next {@link #flush} sends
+     * @return false if bytes remain; they are not sent until the next {@link #flush}
      */
     synchronized boolean release() {
         holders--;
         return drain();
     }
 
-    /** Writes what is held; false if bytes are left. A failure shows at the next {@link #flush}. */
+    /** Writes the held bytes and returns false if any remain. An I/O error surfaces at the next {@link #flush}. */
     synchronized boolean drain() {
         try {
             return writeHeld();

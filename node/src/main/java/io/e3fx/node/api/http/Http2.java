@@ -21,22 +21,22 @@ import org.eclipse.jetty.server.Connector;
 import org.eclipse.jetty.server.HttpConfiguration;
 import org.jspecify.annotations.Nullable;
 
-/** HTTP/2 as gRPC's clients need it. */
+/** Configures HTTP/2 for gRPC clients. */
 final class Http2 {
-    /** 0 would time out everything at once. */
+    /** Disables the idle timeout; 0 would make every stream time out immediately. */
     private static final long NEVER = -1;
 
     private Http2() {}
 
     /**
-     * Without TLS, beside HTTP/1.1 on one port: clients begin with HTTP/2 at once, by a request {@code PRI *} that has to reach
-     * this factory unchanged.
+     * Creates the factory for cleartext HTTP/2 on the same port as HTTP/1.1. Clients start with the {@code PRI *}
+     * preface, which must reach this factory unchanged.
      */
     static ConnectionFactory inPlainText(HttpConfiguration configuration, RpcLimits limits) {
         return configured(new AtOnce(configuration), limits);
     }
 
-    /** Behind TLS, before HTTP/1.1: the handshake chooses one of them (ALPN). */
+    /** Creates the factories that go between TLS and HTTP/1.1. The handshake selects the protocol through ALPN. */
     static List<ConnectionFactory> chosenByTls(HttpConfiguration configuration, RpcLimits limits) {
         var choice = new ALPNServerConnectionFactory();
         choice.setDefaultProtocol(HttpVersion.HTTP_1_1.asString());
@@ -44,8 +44,8 @@ final class Http2 {
     }
 
     /**
-     * Does not let a request over HTTP/1.1 change to HTTP/2: etcd does not either, Java's own client asks for it each time,
-     * and no client gains by it.
+     * Ignores requests to upgrade from HTTP/1.1, as etcd does. The JDK's client requests an upgrade every time, and no
+     * client benefits from one.
      */
     private static final class AtOnce extends HTTP2CServerConnectionFactory {
         AtOnce(HttpConfiguration configuration) {
@@ -68,7 +68,9 @@ final class Http2 {
         return factory;
     }
 
-    /** Go's clients send a ping for each burst of data, to measure the line: those do not count. */
+    /**
+     * Frame rate limits. Pings are exempt, because Go clients send one for each burst of data to estimate bandwidth.
+     */
     private record Rates(RpcLimits limits) implements RateControl.Factory {
         @Override
         public RateControl newRateControl(EndPoint endPoint) {

@@ -9,7 +9,7 @@ import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.server.handler.ErrorHandler;
 import org.eclipse.jetty.util.Callback;
 
-/** The errors that Jetty itself answers, as short texts (cases no-host, bad-request-line). */
+/** Formats Jetty's own error responses as short plain text (cases no-host, bad-request-line). */
 final class JettyErrors implements Request.Handler {
     @Override
     public boolean handle(Request request, Response response, Callback callback) {

@@ -3,7 +3,7 @@ package io.e3fx.node.api.http;
 import com.google.protobuf.Message;
 import java.util.Arrays;
 
-/** Messages as JSON, one behind the other, as etcd's gateway reads them. Confined to the turns of its call. */
+/** Reads a sequence of JSON messages as etcd's gateway does. Not thread-safe; its call uses it serially. */
 final class JsonMessages<Q extends Message> {
     private static final int MAX_COPIED_REST_BYTES = 1024;
 
@@ -16,7 +16,6 @@ final class JsonMessages<Q extends Message> {
         this.empty = empty;
     }
 
-    /** The next message. */
     @SuppressWarnings("unchecked") // a message's builder makes messages of its type
     CallWire.Heard<Q> next() {
         while (at < text.length && " \t\r\n".indexOf(text[at]) >= 0) {

@@ -26,18 +26,18 @@ import tools.jackson.core.StreamReadConstraints;
 import tools.jackson.core.json.JsonFactory;
 
 /**
- * Reads one JSON value as a message, by the rules and in the words of the library that etcd's gateway has for it (cases
+ * Parses one JSON value into a message, with the same rules and error messages as etcd's gateway (cases
  * json-wrong-types, json-numbers). Confined to one thread.
  */
 final class JsonReader {
-    /** The request limit bounds the text already. */
+    /** Has no string length limit, because the request size is already limited. */
     private static final JsonFactory FACTORY = JsonFactory.builder()
             .streamReadConstraints(StreamReadConstraints.builder()
                     .maxStringLength(Integer.MAX_VALUE)
                     .build())
             .build();
 
-    /** The greatest depth, as that of protobuf's own form. */
+    /** The same nesting limit as in protobuf's binary format. */
     private static final int DEPTH = 100;
 
     private static final Pattern NUMBER = Pattern.compile("-?(0|[1-9][0-9]*+)(\\.[0-9]++)?([eE][+-]?[0-9]++)?");
@@ -46,13 +46,13 @@ final class JsonReader {
     private final byte[] text;
     private final JsonParser parser;
 
-    /** Reads this text, which is known to be JSON. */
+    /** The text must already have been validated as JSON. */
     private JsonReader(byte[] text) {
         this.text = text;
         this.parser = FACTORY.createParser(ObjectReadContext.empty(), text);
     }
 
-    /** The text is JSON, but not such a message. */
+    /** The text is valid JSON but does not match the message type. */
     static final class MismatchException extends Exception {
         private static final long serialVersionUID = 1L;
 
@@ -61,7 +61,7 @@ final class JsonReader {
         }
     }
 
-    /** Sets in {@code message} what stands in the text. */
+    /** Parses the text into {@code message}. */
     static void read(byte[] text, Message.Builder message) throws MismatchException {
         JsonReader reader = new JsonReader(text);
         try {
@@ -124,7 +124,7 @@ final class JsonReader {
         }
     }
 
-    /** Empty for a name that the field's enum does not have: it counts as not given. */
+    /** Reads a field value. Returns empty for an unknown enum name, which leaves the field unset. */
     private Optional<Object> value(Message.Builder message, FieldDescriptor field, int level) throws MismatchException {
         if (field.getJavaType() == FieldDescriptor.JavaType.MESSAGE) {
             Message.Builder part = message.newBuilderForField(field);
@@ -183,7 +183,7 @@ final class JsonReader {
         }
     }
 
-    /** A whole number, as such or in quotes, that the field can hold. */
+    /** Reads an integer, quoted or not. Returns empty if it is invalid or out of the field's range. */
     private Optional<BigInteger> integer(FieldDescriptor field) {
         boolean isNumber = parser.currentToken().isNumeric() || parser.currentToken() == JsonToken.VALUE_STRING;
         String number = isNumber ? parser.getString() : "";
@@ -198,7 +198,7 @@ final class JsonReader {
         try {
             BigDecimal exact = new BigDecimal(number);
             if (exact.signum() != 0 && exact.precision() - (long) exact.scale() > 20) {
-                return Optional.empty(); // a short text can stand for millions of digits
+                return Optional.empty(); // a large exponent could expand to millions of digits
             }
             BigInteger whole = exact.toBigIntegerExact();
             boolean fits = isUnsigned ? whole.signum() >= 0 && whole.bitLength() <= bits : whole.bitLength() < bits;
@@ -212,7 +212,7 @@ final class JsonReader {
         return Math.toIntExact(parser.currentTokenLocation().getByteOffset());
     }
 
-    /** The token that begins there: of an object or a list the bracket. */
+    /** Returns the token at {@code start}; for an object or array, only the opening bracket. */
     private String token(int start) {
         boolean isBracket = text[start] == '{' || text[start] == '[';
         try {

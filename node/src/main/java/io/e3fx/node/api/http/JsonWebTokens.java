@@ -27,10 +27,9 @@ public record JsonWebTokens(String method, TokenSigner signer, Duration ttl) {
     private static final JsonFactory FACTORY = new JsonFactory();
 
     /**
-     * What a token states.
+     * The claims of a token.
      *
-     * @param user its user's name
-     * @param authRevision the revision of users and roles at the login
+     * @param authRevision the auth revision at login
      */
     public record Claims(String user, long authRevision) {}
 

@@ -11,7 +11,7 @@ import org.eclipse.jetty.io.Content;
 import org.eclipse.jetty.util.BufferUtil;
 import org.eclipse.jetty.util.Callback;
 
-/** A call over the JSON gateway: a single answer as it is, those of a stream in lines of their own. */
+/** The JSON gateway transport of a call. A unary response is one document; streamed responses are one per line. */
 final class JsonWire<Q extends Message, R extends Message> implements CallWire<Q, R> {
     private static final HttpField FROM_GRPC =
             new PreEncodedHttpField("Grpc-Metadata-Content-Type", "application/grpc");
@@ -43,8 +43,9 @@ final class JsonWire<Q extends Message, R extends Message> implements CallWire<Q
     }
 
     /**
-     * Reads the next request. A method that takes one request gets the first, whatever follows it, and an empty text is an
-     * empty request. In a stream both ways an unreadable request counts as the end of the requests (case watch-bad-json).
+     * Reads the next request. A single-request method gets the first JSON value and ignores the rest; an empty body is
+     * an empty request. On a bidirectional stream, a malformed request is treated as the end of input (case
+     * watch-bad-json).
      */
     @Override
     public Heard<Q> read() {
@@ -124,7 +125,7 @@ final class JsonWire<Q extends Message, R extends Message> implements CallWire<Q
         }
     }
 
-    /** Ends a call of which nothing but the status is known. */
+    /** Ends a call with an error response. */
     static void refuse(ServerExchange exchange, CallStatus status, Callback callback) {
         if (status.code() == StatusCode.UNAUTHENTICATED) {
             exchange.addHeader("WWW-Authenticate", status.message());
@@ -134,7 +135,7 @@ final class JsonWire<Q extends Message, R extends Message> implements CallWire<Q
         exchange.response().write(true, error(status), callback);
     }
 
-    /** With the text as {@code error} too, where gateways up to 3.5 have it. */
+    /** Encodes an error. Repeats the message as {@code error}, the field used by gateways up to etcd 3.5. */
     private static ByteBuffer error(CallStatus status) {
         JsonObject error = JsonObject.EMPTY
                 .with("error", status.message())
@@ -143,7 +144,10 @@ final class JsonWire<Q extends Message, R extends Message> implements CallWire<Q
         return ByteBuffer.wrap(JsonObject.utf8(error.toString()));
     }
 
-    /** With the numbers under the names that gateways up to 3.5 have for them, too. */
+    /**
+     * Encodes a stream error. Includes {@code grpc_code} and {@code http_code}, the fields used by gateways up to etcd
+     * 3.5.
+     */
     private static ByteBuffer streamError(CallStatus status) {
         StatusCode code = status.code();
         JsonObject error = JsonObject.EMPTY

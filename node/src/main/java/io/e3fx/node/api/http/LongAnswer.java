@@ -27,9 +27,9 @@ final class LongAnswer implements Callback {
     private final Callback whenWritten;
 
     /**
-     * Writes nothing before {@link #start}.
+     * Writes nothing until {@link #start} is called.
      *
-     * @param pieces an empty piece ends the writing, the last piece also the response
+     * @param pieces an empty piece stops the writing; a piece marked as last also completes the response
      */
     LongAnswer(Content.Sink sink, Supplier<ServerExchange.Piece> pieces, Executor pool, Callback whenWritten) {
         this.sink = sink;

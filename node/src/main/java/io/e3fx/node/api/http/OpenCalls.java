@@ -8,8 +8,8 @@ import org.eclipse.jetty.server.ConnectionMetaData;
 import org.eclipse.jetty.server.Request;
 
 /**
- * The calls that are under way on one connection. They end with it: Jetty (12.1.14) does not tell them when it closes a
- * connection over HTTP/2 for an error of the client. Thread-safe.
+ * Tracks the in-flight calls of a connection and aborts them when it closes. Jetty (12.1.14) does not notify them when
+ * it closes an HTTP/2 connection because of a client error. Thread-safe.
  */
 final class OpenCalls implements Connection.Listener {
     private static final String ATTRIBUTE = OpenCalls.class.getName();

@@ -1,10 +1,10 @@
 package io.e3fx.node.api.http;
 
-/** Percent escapes of URLs. */
+/** URL percent-encoding. */
 final class PercentEncoding {
     private PercentEncoding() {}
 
-    /** The byte that the escape at {@code at} stands for, or -1 when it is none. */
+    /** Decodes the escape at offset {@code at}; returns -1 if it is malformed. */
     static int decode(byte[] source, int at, int end) {
         if (end - at < 3) {
             return -1;
@@ -14,7 +14,7 @@ final class PercentEncoding {
         return high < 0 || low < 0 ? -1 : high << 4 | low;
     }
 
-    /** A path (one character for each byte) as Go escapes it. */
+    /** Escapes a path, given as one character per byte, as Go does. */
     static String encodePath(String path) {
         StringBuilder encoded = new StringBuilder(path.length() + 16);
         for (int i = 0; i < path.length(); i++) {

@@ -14,9 +14,9 @@ import org.eclipse.jetty.io.EndPoint;
 import org.eclipse.jetty.util.Callback;
 
 /**
- * Closes the connection of an HTTP/2 client that pings too often, with the GOAWAY after which gRPC clients ping less often.
+ * Closes the connection of an HTTP/2 client that pings too often, with the GOAWAY that makes gRPC clients back off.
  *
- * @param minTime between two pings during a call; see {@link PingStrikes}
+ * @param minTime the minimum time between pings during a call; see {@link PingStrikes}
  */
 record PingEnforcement(Duration minTime) implements Connection.Listener {
     @Override

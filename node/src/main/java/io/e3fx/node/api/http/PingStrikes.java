@@ -11,7 +11,10 @@ final class PingStrikes {
 
     private final Duration minTime;
 
-    /** Whether the next ping is free: it is the first, or follows a response, which clients ping to measure the bandwidth. */
+    /**
+     * Whether the next ping is exempt. The first ping is, as is a ping after a response, which clients send to estimate
+     * bandwidth.
+     */
     private volatile boolean isExcused = true;
 
     // Guarded by this.
@@ -22,12 +25,12 @@ final class PingStrikes {
         this.minTime = minTime;
     }
 
-    /** Notes that headers or data were sent to the client. */
+    /** Records that headers or data were sent to the client. */
     void responded() {
         isExcused = true;
     }
 
-    /** Notes a ping of the client, and returns whether it is one too many. */
+    /** Records a client ping and returns whether the client has exceeded the limit. */
     synchronized boolean isTooMany(long nowNanos, boolean hasOpenCalls) {
         if (isExcused) {
             isExcused = false;

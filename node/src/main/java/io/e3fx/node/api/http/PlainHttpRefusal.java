@@ -7,7 +7,7 @@ import org.eclipse.jetty.server.Connector;
 import org.eclipse.jetty.server.DetectorConnectionFactory;
 import org.eclipse.jetty.util.Callback;
 
-/** Answers a client that speaks plain HTTP on a TLS port with a text; etcd closes the connection without a word. */
+/** Sends an error message to a client that uses plain HTTP on a TLS port. etcd just closes the connection. */
 final class PlainHttpRefusal extends DetectorConnectionFactory {
     private static final byte[] ANSWER = """
             HTTP/1.1 400 Bad Request\r

@@ -8,8 +8,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Whether this member serves. As in etcd it does so once it has applied its own publication of this start. It has all then
- * that was committed before, so it denies no key that exists, and reports no old change as a new one. Thread-safe.
+ * Tracks whether this member is ready to serve clients. As in etcd, it is ready once it has applied the log entry that
+ * it published at startup. By then it has applied all earlier commits, so it cannot report an existing key as missing
+ * or an old change as new. Thread-safe.
  */
 public final class Readiness {
     private final Duration patience;
@@ -17,26 +18,27 @@ public final class Readiness {
     private volatile boolean isReady;
 
     /**
-     * Not ready yet.
+     * Starts in the not-ready state.
      *
-     * @param patience how long a request waits for it at most
+     * @param patience the maximum time that a request waits for readiness
      */
     public Readiness(Duration patience) {
         this.patience = patience;
     }
 
-    /** From now on it serves, and so those that have waited. */
+    /** Marks the member as ready and releases the waiting requests. */
     public void ready() {
         isReady = true;
         waiting.values().forEach(request -> request.complete(null));
     }
 
-    /** Whether it serves. */
     public boolean isReady() {
         return isReady;
     }
 
-    /** Completes when it is ready, and fails with {@link NotCommittedException} when that took too long. */
+    /**
+     * Returns a future that completes when the member is ready, or fails with {@link NotCommittedException} on timeout.
+     */
     public CompletableFuture<Void> await() {
         CompletableFuture<Void> request = new CompletableFuture<>();
         Object key = new Object();

@@ -8,13 +8,13 @@ import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.util.thread.Invocable;
 
 /**
- * Collects the body of a request as it comes, up to the limit, and within the room that all bodies share. Confined to the
- * threads on which Jetty calls it in turn.
+ * Buffers a request body as it arrives, within its size limit and the shared memory budget. Not thread-safe; Jetty
+ * calls it serially.
  */
 public final class RequestBody implements Invocable.Task {
     /**
-     * The first bytes of a body, which do not count: they are like the connection's own buffers, and short writes go on when
-     * long ones fill the room.
+     * Buffers up to this size do not count against the memory budget, like the connection's own buffers. Small writes
+     * therefore still succeed when large ones have exhausted the budget.
      */
     private static final int FIRST_BYTES = 8 << 10;
 
@@ -29,20 +29,20 @@ public final class RequestBody implements Invocable.Task {
     private Result result = Result.READ;
 
     /**
-     * How much is read.
+     * Size limits for a request body.
      *
-     * @param bytes the longest body
-     * @param drainedBytes how much more is read and dropped, so that a client that only writes sees the answer and no broken
-     *     connection
+     * @param bytes the maximum body size
+     * @param drainedBytes how many further bytes are read and discarded, so that a client that is still sending
+     *     receives the response instead of a connection reset
      */
     public record Bounds(int bytes, int drainedBytes) {}
 
     /**
-     * The ways to end.
+     * Handlers for the possible outcomes.
      *
-     * @param whole gets the body
-     * @param tooLong answers a body that is longer than the limit
-     * @param noRoom answers a body for which others leave no room
+     * @param whole receives the complete body
+     * @param tooLong responds if the body exceeds the size limit
+     * @param noRoom responds if the shared memory budget is exhausted
      */
     public record Answers(Consumer<byte[]> whole, Runnable tooLong, Runnable noRoom) {}
 
@@ -61,7 +61,7 @@ public final class RequestBody implements Invocable.Task {
         this.body = new byte[Math.clamp(announced, 0, FIRST_BYTES)];
     }
 
-    /** Reads the body, and does one of {@code answers} when it is there or was passed over. */
+    /** Reads the body and runs the matching handler once it has been received or discarded. */
     static void read(ServerExchange exchange, Bounds bounds, BodyMemory memory, Answers answers) {
         new RequestBody(exchange, bounds, memory, answers).run();
     }
@@ -142,7 +142,7 @@ public final class RequestBody implements Invocable.Task {
         switch (result) {
             case READ -> {
                 byte[] read = length == body.length ? body : Arrays.copyOf(body, length);
-                // Before the response, after which the client may send its next body at once.
+                // Release the memory before responding, because the client may send its next body immediately.
                 letGo();
                 exchange.attempt(() -> answers.whole().accept(read));
             }

@@ -10,23 +10,22 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The parameters of a request: those of the body, then those of the query. Of repeated ones the first counts. Immutable.
- *
- * @param parameters in their order
+ * The form parameters of a request in order: body first, then query. If a name is repeated, the first value wins.
+ * Immutable.
  */
 public record RequestParameters(List<Parameter> parameters) {
     private static final byte[] NOTHING = {};
 
     /**
-     * One parameter.
+     * A form parameter.
      *
-     * @param name each character is one byte of it
-     * @param value empty where there was no {@code =}
+     * @param name one character per byte
+     * @param value empty if there was no {@code =}
      */
     @SuppressWarnings("ArrayRecordComponent") // never compared
     public record Parameter(String name, byte[] value) {}
 
-    /** A form that can't be read; its message is in etcd's words. */
+    /** The form cannot be parsed. The message matches etcd's. */
     public static final class MalformedException extends Exception {
         private static final long serialVersionUID = 1L;
 
@@ -34,16 +33,15 @@ public record RequestParameters(List<Parameter> parameters) {
             super(problem, null, false, false);
         }
 
-        /** The problem. */
         public String problem() {
             return String.valueOf(getMessage());
         }
     }
 
     /**
-     * Reads both sources.
+     * Parses the body and the query.
      *
-     * @throws MalformedException for the first bad thing, but a semicolon in the same source goes before it
+     * @throws MalformedException for the first error; a semicolon takes precedence over other errors in the same source
      */
     public static RequestParameters parse(byte[] body, byte[] query) throws MalformedException {
         List<Parameter> parameters = new ArrayList<>(4);
@@ -58,7 +56,7 @@ public record RequestParameters(List<Parameter> parameters) {
         return new RequestParameters(parameters);
     }
 
-    /** The value of the first parameter of that name, as it was sent. */
+    /** Returns the bytes of the first parameter with this name. */
     public Optional<byte[]> first(String name) {
         for (Parameter parameter : parameters) {
             if (parameter.name().equals(name)) {
@@ -68,7 +66,7 @@ public record RequestParameters(List<Parameter> parameters) {
         return Optional.empty();
     }
 
-    /** The same as a text. */
+    /** Returns the first parameter with this name, decoded as UTF-8. */
     public Optional<String> firstText(String name) {
         return first(name).map(value -> new String(value, UTF_8));
     }

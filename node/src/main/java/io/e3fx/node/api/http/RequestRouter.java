@@ -13,8 +13,8 @@ import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.Callback;
 
 /**
- * Takes in each request: the guard, the CORS headers (case cors), clean paths (case path-double-slash), then the API that
- * serves the path. Thread-safe; nothing here blocks.
+ * Routes each request: applies the web guard, adds CORS headers (case cors), redirects non-canonical paths (case
+ * path-double-slash), then dispatches to the API that serves the path. Thread-safe and non-blocking.
  */
 final class RequestRouter extends Handler.Abstract.NonBlocking {
     private final Set<String> corsOrigins;
@@ -55,7 +55,7 @@ final class RequestRouter extends Handler.Abstract.NonBlocking {
         Optional<WebGuard.Refusal> refusal =
                 guard.check(request.getMethod(), target.get().authority(), request.getHeaders(), listener(request));
         if (refusal.isPresent()) {
-            // In the form that etcdctl shows.
+            // Use the error format that etcdctl displays.
             exchange.answerMessage(refusal.get().status(), refusal.get().text());
             return true;
         }

@@ -12,9 +12,9 @@ import java.util.regex.Pattern;
 /**
  * The target of a request.
  *
- * @param authority the host, and port, that an absolute target such as {@code http://host/path} names; else empty
- * @param path the decoded path; each character is one byte of it, for keys may be any bytes
- * @param query as it was sent, without its question mark
+ * @param authority the host and port of an absolute target such as {@code http://host/path}; otherwise empty
+ * @param path the decoded path, one character per byte, because keys may contain any bytes
+ * @param query the raw query, without the question mark
  * @param hasQuery whether there was a question mark
  */
 public record RequestTarget(String authority, String path, String query, boolean hasQuery) {
@@ -22,8 +22,9 @@ public record RequestTarget(String authority, String path, String query, boolean
     private static final char REPLACEMENT = '\ufffd';
 
     /**
-     * Reads a target such as {@code /a%20b?c=d}, {@code http://host/a} or {@code *}; empty when it is none of these, when the
-     * path has a bad percent escape, or bytes that are no UTF-8 without being escaped: Jetty has lost what they were.
+     * Parses a target such as {@code /a%20b?c=d}, {@code http://host/a} or {@code *}. Returns empty for any other form,
+     * for an invalid percent escape in the path, and for unescaped invalid UTF-8, whose original bytes Jetty has
+     * discarded.
      */
     public static Optional<RequestTarget> parse(String target) {
         if (target.indexOf(REPLACEMENT) >= 0) {
@@ -79,12 +80,15 @@ public record RequestTarget(String authority, String path, String query, boolean
         return query.getBytes(UTF_8);
     }
 
-    /** The bytes of the path behind a prefix such as {@code /v2/keys}. */
+    /** Returns the bytes of the path after a prefix such as {@code /v2/keys}. */
     public byte[] bytesBehind(String prefix) {
         return path.substring(prefix.length()).getBytes(ISO_8859_1);
     }
 
-    /** The path without empty, {@code .} and {@code ..} parts; a final slash stays (cases path-double-slash, path-dots). */
+    /**
+     * Normalizes empty, {@code .} and {@code ..} segments, keeping a trailing slash (cases path-double-slash,
+     * path-dots).
+     */
     String cleanPath() {
         if (!path.contains("//") && !path.contains("/.")) {
             return path.startsWith("/") ? path : "/" + path;
@@ -103,7 +107,7 @@ public record RequestTarget(String authority, String path, String query, boolean
         return path.endsWith("/") && !parts.isEmpty() ? clean + "/" : clean;
     }
 
-    /** The location to which a request with an unclean path is redirected: the path escaped again, the query as it was. */
+    /** Returns the redirect location for a non-canonical path: the escaped canonical path and the original query. */
     String cleanLocation() {
         String location = PercentEncoding.encodePath(cleanPath());
         return hasQuery && !query.isEmpty() ? location + "?" + query : location;

@@ -5,11 +5,11 @@ import java.util.concurrent.Executor;
 /**
  * The resources that all requests of a server share.
  *
- * @param pool for work that takes long
- * @param answers takes over from threads that may not answer
- * @param events does the same for open answers, so that neither waits for the other
- * @param bodies the room for bodies
- * @param responses the memory for response buffers that clients have not read yet
+ * @param pool runs long tasks
+ * @param answers sends responses on behalf of threads that must not write to connections
+ * @param events does the same for streaming responses, so that the two kinds do not delay each other
+ * @param bodies the memory budget for request bodies
+ * @param responses the memory budget for response buffers that clients have not read yet
  */
 record Resources(
         Executor pool, SerialExecutor answers, SerialExecutor events, BodyMemory bodies, BodyMemory responses) {

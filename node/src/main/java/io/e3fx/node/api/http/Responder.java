@@ -1,14 +1,15 @@
 package io.e3fx.node.api.http;
 
 /**
- * Takes the answer to a single call, at once or later, on any thread, also the apply thread. The first answer counts.
+ * Completes a unary call, immediately or later. May be used on any thread, including the apply thread. Only the first
+ * completion has an effect.
  *
- * @param <R> the type of the answer
+ * @param <R> the response type
  */
 public interface Responder<R> {
-    /** Answers with this message. */
+    /** Completes the call with a response. */
     void send(R message);
 
-    /** Ends the call without an answer. */
+    /** Fails the call with the given status. */
     void refuse(CallStatus status);
 }

@@ -6,12 +6,11 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Recognizes the root users of one API in requests to the other. While only one API has auth enabled, the other requires them for
- * membership and maintenance changes, and for changes of its own users and roles: otherwise anyone could become its root.
- * Thread-safe; never blocks.
+ * Recognizes the root users of one API (v2 or v3) in requests to the other. While only one API has auth enabled, the
+ * other API requires such a user for membership, maintenance, user and role changes; otherwise anyone could become its
+ * root. Thread-safe and non-blocking.
  *
- * @param api the API whose users count
- * @param bcrypt checks passwords
+ * @param api the API whose root users are accepted
  */
 public record RootCheck(EtcdApi api, Bcrypt bcrypt) {
     /**

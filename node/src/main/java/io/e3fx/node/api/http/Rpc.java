@@ -5,15 +5,13 @@ import io.e3fx.node.stats.CallMetrics;
 import java.util.List;
 
 /**
- * A method that clients can call, over gRPC and over the JSON gateway. Immutable.
+ * A method that clients can call over gRPC and the JSON gateway. Immutable.
  *
- * @param <Q> the type of the requests
- * @param <R> the type of the answers
- * @param path what gRPC calls it by, such as {@code /etcdserverpb.KV/Range}
- * @param gatewayPaths below {@code /v3/}, such as {@code kv/range}; none for a method that only gRPC has
- * @param emptyRequest a request in which nothing is set
- * @param kind which side streams
- * @param opener begins a call
+ * @param <Q> the request type
+ * @param <R> the response type
+ * @param path the gRPC path, such as {@code /etcdserverpb.KV/Range}
+ * @param gatewayPaths paths relative to {@code /v3/}, such as {@code kv/range}; empty for a gRPC-only method
+ * @param emptyRequest the default instance of the request type
  */
 public record Rpc<Q extends Message, R extends Message>(
         String path, List<String> gatewayPaths, Q emptyRequest, Kind kind, Opener<Q, R> opener) {
@@ -31,24 +29,24 @@ public record Rpc<Q extends Message, R extends Message>(
         }
     }
 
-    /** Begins a call. */
+    /** Starts a call. */
     @FunctionalInterface
     public interface Opener<Q, R> {
-        /** Called once for each call, before any of its requests is there. */
+        /** Called once per call, before its first request is delivered. */
         BidiStream<Q, R> open(Call call);
     }
 
-    /** Answers a single request; must not block. */
+    /** Handles a unary call. Must not block. */
     @FunctionalInterface
     public interface Unary<Q, R> {
-        /** Takes the request and sees to it that {@code reply} gets an answer. */
+        /** Handles the request and eventually completes {@code responder}. */
         void answer(Call call, Q request, Responder<R> responder);
     }
 
-    /** Answers a single request with a stream; must not block. */
+    /** Handles a server-streaming call. Must not block. */
     @FunctionalInterface
     public interface ServerStreaming<Q, R> {
-        /** Begins the stream. */
+        /** Opens the response stream. */
         AnswerStream<R> answer(Call call, Q request);
     }
 
@@ -56,7 +54,7 @@ public record Rpc<Q extends Message, R extends Message>(
         gatewayPaths = List.copyOf(gatewayPaths);
     }
 
-    /** The same method, whose calls are counted. */
+    /** Returns a copy that records call metrics. */
     Rpc<Q, R> counted(CallMetrics metrics) {
         CallMetrics.Method calls = metrics.of(kind.inMetrics, path);
         return openedBy(call -> new CountedBidiStream<>(opener.open(call), calls));
@@ -67,12 +65,12 @@ public record Rpc<Q extends Message, R extends Message>(
         return kind == Kind.UNARY;
     }
 
-    /** The same method, whose calls {@code other} opens. */
+    /** Returns a copy with a different opener. */
     public Rpc<Q, R> openedBy(Opener<Q, R> other) {
         return new Rpc<>(path, gatewayPaths, emptyRequest, kind, other);
     }
 
-    /** One request, one answer. */
+    /** Creates a method with one request and one response. */
     public static <Q extends Message, R extends Message> Rpc<Q, R> unary(
             String path, List<String> gatewayPaths, Q emptyRequest, Unary<Q, R> function) {
         return new Rpc<>(
@@ -88,9 +86,9 @@ public record Rpc<Q extends Message, R extends Message>(
     }
 
     /**
-     * One request, one answer that may take long to come.
+     * Creates a unary method that may wait a long time for its response.
      *
-     * @param function its stream has one answer at most, and hears when the client goes
+     * @param function returns a stream with at most one response; the stream is closed if the client disconnects
      */
     public static <Q extends Message, R extends Message> Rpc<Q, R> waiting(
             String path, List<String> gatewayPaths, Q emptyRequest, ServerStreaming<Q, R> function) {
@@ -102,7 +100,7 @@ public record Rpc<Q extends Message, R extends Message>(
                 call -> new UnaryRequest<>(request -> function.answer(call, request)));
     }
 
-    /** One request, many answers. */
+    /** Creates a method with one request and a stream of responses. */
     public static <Q extends Message, R extends Message> Rpc<Q, R> serverStreaming(
             String path, List<String> gatewayPaths, Q emptyRequest, ServerStreaming<Q, R> function) {
         return new Rpc<>(
@@ -113,7 +111,7 @@ public record Rpc<Q extends Message, R extends Message>(
                 call -> new UnaryRequest<>(request -> function.answer(call, request)));
     }
 
-    /** Many requests, many answers. */
+    /** Creates a method that streams both requests and responses. */
     public static <Q extends Message, R extends Message> Rpc<Q, R> bidirectional(
             String path, List<String> gatewayPaths, Q emptyRequest, Opener<Q, R> opener) {
         return new Rpc<>(path, gatewayPaths, emptyRequest, Kind.BIDIRECTIONAL, opener);

@@ -3,14 +3,16 @@ package io.e3fx.node.api.http;
 import java.time.Duration;
 
 /**
- * Bounds of the v3 API's transport.
+ * Transport limits of the v3 API.
  *
- * @param requestBytes the longest request: 1.5 MiB and 512 KiB for its frame, as etcd's; a longer one is status 8
- * @param json the longest text through the gateway, where base64 makes bytes longer by a third
- * @param streams how many calls a connection may have open: etcd has no bound, and some clients open one for each watch
- * @param framesPerSecond how many frames that carry no data a connection may send, pings and resets aside; one that sends
- *     more is closed
- * @param resetsPerSecond the same for the frames that cancel a call; a client may cancel all of its calls at once
+ * @param requestBytes the maximum request size: by default 1.5 MiB plus 512 KiB of overhead, as in etcd. Larger
+ *     requests fail with RESOURCE_EXHAUSTED
+ * @param json the maximum gateway body size, allowing for base64, which adds a third
+ * @param streams the maximum concurrent calls per connection. etcd has no limit, and some clients open one call per
+ *     watch
+ * @param framesPerSecond the maximum rate of non-data frames, excluding pings and resets. A connection that exceeds it
+ *     is closed
+ * @param resetsPerSecond the maximum rate of resets; a client may cancel all its calls at once
  * @param keepalive how dead connections are detected
  */
 public record RpcLimits(
@@ -20,7 +22,7 @@ public record RpcLimits(
         int framesPerSecond,
         int resetsPerSecond,
         Keepalive keepalive) {
-    /** The answer to a request for which others leave no room. */
+    /** The status of a request that does not fit in the shared memory budget. */
     static final CallStatus NO_ROOM = new CallStatus(StatusCode.RESOURCE_EXHAUSTED, "etcdserver: too many requests");
 
     /**

@@ -6,15 +6,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The methods that are served, by their paths. Immutable. */
+/** The served methods, indexed by path. Immutable. */
 public final class Rpcs {
-    /** No method at all: then neither gRPC nor its gateway is served. */
+    /** No methods, which disables both gRPC and the gateway. */
     public static final Rpcs NONE = new Rpcs(List.of());
 
     private final Map<String, Rpc<?, ?>> byPath = new HashMap<>();
     private final Map<String, Rpc<?, ?>> byGatewayPath = new HashMap<>();
 
-    /** Creates it with these methods; no two may have a path in common. */
+    /** Indexes the methods. Their paths must be unique. */
     public Rpcs(List<? extends Rpc<?, ?>> methods) {
         for (Rpc<?, ?> method : methods) {
             add(byPath, method.path(), method);
@@ -28,14 +28,14 @@ public final class Rpcs {
         }
     }
 
-    /** The same methods, over gRPC alone. */
+    /** Returns a copy that serves only gRPC. */
     public Rpcs withoutGateway() {
         Rpcs same = new Rpcs(List.of());
         same.byPath.putAll(byPath);
         return same;
     }
 
-    /** The same methods, whose calls are counted. */
+    /** Returns a copy that records call metrics. */
     Rpcs counted(CallMetrics metrics) {
         Rpcs same = new Rpcs(List.of());
         byPath.forEach((path, method) -> same.byPath.put(path, method.counted(metrics)));
@@ -52,17 +52,17 @@ public final class Rpcs {
         return !byGatewayPath.isEmpty();
     }
 
-    /** The method that gRPC calls so. */
+    /** Looks up a method by its gRPC path. */
     Optional<Rpc<?, ?>> byPath(String path) {
         return Optional.ofNullable(byPath.get(path));
     }
 
-    /** The method that has this path below {@code /v3/}. */
+    /** Looks up a method by its path relative to {@code /v3/}. */
     Optional<Rpc<?, ?>> byGatewayPath(String path) {
         return Optional.ofNullable(byGatewayPath.get(path));
     }
 
-    /** gRPC's answer to an unknown method. */
+    /** Returns gRPC's status for an unknown method or service. */
     CallStatus unknown(String path) {
         int end = path.lastIndexOf('/');
         String service = path.substring(Math.min(1, path.length()), Math.max(1, end));

@@ -8,8 +8,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Takes tasks from threads that may not do them themselves and runs them one after the other on a thread of the pool. A batch
- * of answers costs one hand-over. There is at most one task for each request and watcher, so their bounds bound this queue.
+ * Runs tasks sequentially on a pool thread, on behalf of threads that must not run them. A batch of responses costs
+ * only one thread handoff. Each request or watcher has at most one queued task, so their limits also bound the queue.
  * Thread-safe.
  */
 final class SerialExecutor implements Executor {

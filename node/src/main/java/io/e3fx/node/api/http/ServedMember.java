@@ -11,15 +11,13 @@ import java.util.List;
 import java.util.concurrent.ThreadFactory;
 
 /**
- * The member behind the APIs: the parts that all of them need.
+ * The parts of a member that all APIs need.
  *
- * @param self its identity
- * @param consensus takes writes and serves reads
- * @param administration the operations beyond etcd's API, and the state of Raft
- * @param stats its counters
- * @param readiness until then only version, health, metrics and administration answer
- * @param clock stamps requests
- * @param passwordThreads for {@link Bcrypt}
+ * @param consensus commits writes and serves reads
+ * @param administration operations beyond etcd's API, and the Raft status
+ * @param readiness until the member is ready, only the version, health, metrics and admin endpoints respond
+ * @param clock timestamps requests
+ * @param passwordThreads creates the threads of {@link Bcrypt}
  */
 public record ServedMember(
         Self self,
@@ -29,10 +27,10 @@ public record ServedMember(
         Readiness readiness,
         InstantSource clock,
         ThreadFactory passwordThreads) {
-    /** The release of etcd that a member says it is. */
+    /** The etcd version that a member reports. */
     public static final String ETCD_VERSION = "3.5.30";
 
-    /** Whether this member is a learner, as far as it has applied the log. */
+    /** Returns whether this member is a learner according to its applied state. */
     public boolean isLearner() {
         return consensus
                 .applied()
@@ -46,13 +44,10 @@ public record ServedMember(
     /**
      * The identity of a member.
      *
-     * @param id its ID
-     * @param name its name
-     * @param startedAt when its process started
-     * @param commandLine the command that started it, for {@code /debug/vars}
+     * @param startedAt when the process started
+     * @param commandLine reported by {@code /debug/vars}
      */
     public record Self(MemberId id, String name, Instant startedAt, List<String> commandLine) {
-        /** Keeps a copy. */
         public Self {
             commandLine = List.copyOf(commandLine);
         }

@@ -19,22 +19,22 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One call under way: takes a request, sends an answer, by turns, as fast as the client sends and listens. It holds no thread
- * while it waits.
+ * An in-flight call. Alternates between reading requests and sending responses, at the client's pace. Holds no thread
+ * while waiting.
  */
 final class ServerCall<Q, R extends Message> extends IteratingCallback implements Call {
     private static final Logger LOG = LoggerFactory.getLogger(ServerCall.class);
 
-    /** Answers go out together until they are so long: what one answer costs is mostly its way through HTTP. */
+    /** Responses are batched up to this size, because HTTP overhead dominates the cost of a single response. */
     private static final int MOST_BYTES = 32 << 10;
 
-    /** The most that a call buffers. Larger responses are encoded in pieces, as the client reads. */
+    /** The maximum buffer size of a call. Larger responses are encoded in pieces, as the client reads. */
     private static final int MAX_PIECE_BYTES = 64 << 10;
 
-    /** What a call buffers when the memory for response buffers is used up. */
+    /** The buffer size of a call when the response memory budget is exhausted. */
     private static final int MIN_PIECE_BYTES = 2 << 10;
 
-    /** The limit of etcd, and of a protobuf message. */
+    /** The status of a response that exceeds the size limit of protobuf and etcd. */
     private static final CallStatus TOO_LARGE = new CallStatus(
             StatusCode.RESOURCE_EXHAUSTED,
             "grpc: trying to send message larger than max (" + Integer.MAX_VALUE + " bytes)");
@@ -60,16 +60,16 @@ final class ServerCall<Q, R extends Message> extends IteratingCallback implement
     private @Nullable BidiStream<Q, R> conversation;
     private boolean heardAll;
 
-    /** How the call ends, once all answers are sent. */
+    /** The status to send after the pending responses. */
     private @Nullable CallStatus outcome;
 
     private boolean looksForLeaving;
     private boolean ended;
 
     /**
-     * A call that has not begun.
+     * Creates the call without starting it.
      *
-     * @param whenOver completes when the answer is sent, or can't be
+     * @param whenOver completed when the response has been sent or has failed
      */
     ServerCall(Request request, Callback whenOver, CallWire<Q, R> wire, Rpc.Opener<Q, R> opener, Resources resources) {
         this.request = request;
@@ -80,9 +80,9 @@ final class ServerCall<Q, R extends Message> extends IteratingCallback implement
         this.neighbours = OpenCalls.beside(request);
     }
 
-    /** Begins; after {@code timeout} the client wants no answer any more. */
+    /** Starts the call, which fails with DEADLINE_EXCEEDED after {@code timeout}. */
     void start(Optional<Duration> timeout) {
-        // A client may wait for an answer for ever, but sending and listening must go on.
+        // A call may wait indefinitely for its next message, but a stalled transfer times out.
         request.addIdleTimeoutListener(_ -> !isQuiet);
         request.addFailureListener(this::abort);
         neighbours.add(this);
@@ -114,7 +114,7 @@ final class ServerCall<Q, R extends Message> extends IteratingCallback implement
     @Override
     public void wakeUp() {
         if (Thread.currentThread().equals(turn)) {
-            iterate(); // only notes that there is more to do
+            iterate(); // reentrant: only requests another iteration
             return;
         }
         try {
@@ -239,7 +239,7 @@ final class ServerCall<Q, R extends Message> extends IteratingCallback implement
         }
     }
 
-    /** Passes one request on; false when none is there. */
+    /** Delivers the next client input to the stream. Returns false if none is available. */
     private boolean hear(BidiStream<Q, R> open) {
         switch (wire.read()) {
             case CallWire.Heard.Message(Q message) -> open.receive(message);

@@ -15,7 +15,7 @@ import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.BufferUtil;
 
 /**
- * One request and the answer to it. Exactly one of the methods that answer is called, once, on any thread; none blocks.
+ * An HTTP request and its response. Exactly one response method must be called, once, on any thread. No method blocks.
  */
 public final class ServerExchange {
     private final Request request;
@@ -25,10 +25,10 @@ public final class ServerExchange {
     private final Resources resources;
 
     /**
-     * A piece of a long or open answer.
+     * A piece of a large or streaming response.
      *
-     * @param bytes not written to again before the next piece is asked for
-     * @param isLast whether the answer ends with it
+     * @param bytes must not be modified until the next piece is requested
+     * @param isLast whether this piece completes the response
      */
     public record Piece(ByteBuffer bytes, boolean isLast) {}
 
@@ -50,33 +50,34 @@ public final class ServerExchange {
         return target;
     }
 
-    /** The first header of that name in the request. */
+    /** Returns the first request header with this name. */
     public Optional<String> header(String name) {
         return Optional.ofNullable(request.getHeaders().get(name));
     }
 
-    /** Whether the request has a header of that name, be it empty. */
+    /** Returns whether the request has this header, even with an empty value. */
     public boolean hasHeader(String name) {
         return request.getHeaders().contains(name);
     }
 
-    /** The user in the client's certificate, where that counts ({@code --client-cert-auth}). */
+    /** Returns the user named by the client certificate, if {@code --client-cert-auth} is set. */
     public Optional<String> certifiedUser() {
         return ClientCertificate.userName(request);
     }
 
-    /** Reads the body, and does one of {@code answers} when it is there or was passed over. */
+    /** Reads the body and runs the matching handler once it has been received or discarded. */
     public void readBody(RequestBody.Bounds bounds, RequestBody.Answers answers) {
         RequestBody.read(this, bounds, resources.bodies(), answers);
     }
 
-    /** Continues when the ignored body has arrived: a request that was only half sent changes nothing. */
+    /** Discards the body and then runs {@code rest}, so that a partially sent request has no effect. */
     public void afterBody(Runnable rest) {
         UnreadBody.await(request, () -> attempt(rest), callback::failed);
     }
 
     /**
-     * Continues when {@code future} is done, on whatever thread. When our code fails there, the client still gets an answer.
+     * Runs the matching handler on a server thread when {@code future} completes. If the handler throws, the client
+     * still gets a response.
      */
     public <T> void whenDone(CompletableFuture<T> future, Consumer<T> onResult, Consumer<Throwable> onFailure) {
         var _ = future.whenComplete((result, failure) -> resources
@@ -90,17 +91,17 @@ public final class ServerExchange {
                 })));
     }
 
-    /** Goes on with work that takes long. */
+    /** Runs long work on the thread pool. */
     public void onPool(Runnable rest) {
         resources.pool().execute(() -> attempt(rest));
     }
 
-    /** Adds a header to the answer. */
+    /** Adds a response header. */
     public void addHeader(String name, String value) {
         headers().add(name, value);
     }
 
-    /** Adds a header to the answer. */
+    /** Adds a response header. */
     public void addHeader(String name, long value) {
         headers().add(name, value);
     }
@@ -120,20 +121,26 @@ public final class ServerExchange {
         UnreadBody.passOver(request, response, () -> response.write(true, BufferUtil.EMPTY_BUFFER, callback));
     }
 
-    /** Answers 200 with a long document: each piece is made, on a thread of the pool, when the one before it is on its way. */
+    /**
+     * Responds with 200 and a large document. Each piece is produced on a pool thread after the previous one has been
+     * written.
+     */
     public void answerLong(ContentType contentType, ByteBuffer first, Supplier<Piece> rest) {
         headers().add(contentType.field());
         LongAnswer answer = new LongAnswer(response, rest, resources.pool(), callback);
         UnreadBody.passOver(request, response, () -> answer.start(first));
     }
 
-    /** An answer that stays open. It has not begun, and another one may be given instead. Its time does not count. */
+    /**
+     * Creates a streaming response without starting it, so the caller may still respond differently. Excludes the
+     * request from latency metrics.
+     */
     public StreamingAnswer openAnswer() {
         callback.leaveOut();
         return new StreamingAnswer(this, resources.events());
     }
 
-    /** An error as JSON, without a final newline. */
+    /** Responds with a JSON error message, without a final newline. */
     public void answerMessage(int status, String message) {
         answerJson(status, JsonObject.EMPTY.with("message", message));
     }
@@ -143,7 +150,7 @@ public final class ServerExchange {
         answerText(status, ContentType.JSON, json.toString());
     }
 
-    /** A page of plain text that says what is wrong. */
+    /** Responds with a plain-text error page. */
     public void answerPage(int status, String text) {
         headers().add(Headers.NO_SNIFF);
         answerText(status, ContentType.TEXT, text + "\n");
@@ -154,16 +161,16 @@ public final class ServerExchange {
     }
 
     /**
-     * Refuses the method.
+     * Responds with 405.
      *
-     * @param allowed those that there are, with commas between them
+     * @param allowed the allowed methods, comma-separated
      */
     public void answerMethodNotAllowed(String allowed) {
         headers().add(HttpHeader.ALLOW, allowed);
         answerPage(405, "Method Not Allowed");
     }
 
-    /** Goes on to an endpoint that has one method only. */
+    /** Dispatches to the endpoint if the request uses the given method; otherwise responds with 405. */
     public void only(String method, Consumer<ServerExchange> endpoint) {
         if (method().equals(method)) {
             endpoint.accept(this);
@@ -172,12 +179,14 @@ public final class ServerExchange {
         }
     }
 
-    /** Ends with a failure of ours: 500 if nothing was sent yet, else the connection breaks. */
+    /** Reports an internal error: responds with 500 if nothing has been sent yet, otherwise aborts the connection. */
     public void fail(Throwable failure) {
         Response.writeError(request, response, callback, failure);
     }
 
-    /** Goes on with the request on a thread that would not tell Jetty of a failure of ours. */
+    /**
+     * Runs {@code rest} and fails the request if it throws. Needed on threads where Jetty would not see the exception.
+     */
     void attempt(Runnable rest) {
         try {
             rest.run();

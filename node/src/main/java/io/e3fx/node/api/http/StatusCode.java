@@ -4,7 +4,7 @@ import java.util.Arrays;
 import java.util.Locale;
 import java.util.stream.Collectors;
 
-/** gRPC's statuses, each with the HTTP status that etcd's gateway answers for it. */
+/** The gRPC status codes, each with the HTTP status that etcd's gateway maps it to. */
 public enum StatusCode {
     OK(0, 200),
     CANCELLED(1, 500),
@@ -35,7 +35,7 @@ public enum StatusCode {
         return number;
     }
 
-    /** Go's name for it, such as {@code PermissionDenied}. */
+    /** Returns the name used in Go, such as {@code PermissionDenied}. */
     String inGo() {
         return switch (this) {
             case OK -> "OK";

@@ -8,8 +8,8 @@ import org.eclipse.jetty.util.IteratingCallback;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An answer that stays open: headers at once, then the pieces of its source, each in a chunk of its own. It holds no thread
- * while it waits, and ends when its client goes. Thread-safe.
+ * A streaming response. Sends the headers immediately, then each piece from its source as a separate chunk. Holds no
+ * thread while waiting, and ends if the client disconnects. Thread-safe.
  */
 public final class StreamingAnswer {
     private final ServerExchange exchange;
@@ -18,12 +18,12 @@ public final class StreamingAnswer {
     private volatile @Nullable Source source;
     private volatile boolean started;
 
-    /** The source of the pieces. */
+    /** Supplies the pieces of the response. */
     public interface Source {
-        /** The next piece; empty when there is none until {@link StreamingAnswer#wakeUp}. One call at a time. */
+        /** Returns the next piece, or empty to wait for {@link StreamingAnswer#wakeUp}. Never called concurrently. */
         Optional<ServerExchange.Piece> next();
 
-        /** Called when the answer has ended, or its client has gone. */
+        /** Called when the response is complete or the client has disconnected. */
         void close();
     }
 
@@ -32,7 +32,7 @@ public final class StreamingAnswer {
         this.threads = threads;
     }
 
-    /** Sends the headers, and then what comes. */
+    /** Sends the headers and starts streaming. */
     public void begin(ContentType contentType, Source pieces) {
         source = pieces;
         Request request = exchange.request();
@@ -45,7 +45,7 @@ public final class StreamingAnswer {
         });
     }
 
-    /** Has the answer look at its source, maybe before it has begun. Only schedules that, so any thread may call it. */
+    /** Schedules a poll of the source. May be called on any thread, even before the response has started. */
     public void wakeUp() {
         threads.execute(sending::iterate);
     }
@@ -59,7 +59,7 @@ public final class StreamingAnswer {
         protected Action process() {
             Source pieces = source;
             if (!started || pieces == null) {
-                return Action.IDLE; // woken before it has begun; begin() follows
+                return Action.IDLE; // woken early; begin() will iterate again
             }
             if (finished) {
                 return Action.SUCCEEDED;
@@ -70,7 +70,7 @@ public final class StreamingAnswer {
                 return Action.SCHEDULED;
             }
             if (!looksForLeaving) {
-                looksForLeaving = true; // not before, else a client that has gone already gets an error
+                looksForLeaving = true; // after the headers, or a half-closed client gets an error
                 lookForLeaving();
             }
             Optional<ServerExchange.Piece> next = pieces.next();

@@ -5,7 +5,9 @@ import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.Callback;
 
-/** Counts a request and the time that it took when its answer is complete. One whose client has gone is not counted. */
+/**
+ * Records a request and its latency when the response is complete. Requests whose client disconnected are not recorded.
+ */
 final class TimedAnswer extends Callback.Nested {
     private final HttpMetrics metrics;
     private final HttpMetrics.Endpoint endpoint;
@@ -22,7 +24,7 @@ final class TimedAnswer extends Callback.Nested {
         this.response = response;
     }
 
-    /** Leaves the request out of the times: it waits for others, so its time says nothing. */
+    /** Excludes a request that waits for events, because its latency is meaningless. */
     void leaveOut() {
         isLeftOut = true;
     }

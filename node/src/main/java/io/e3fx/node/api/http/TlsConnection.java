@@ -16,7 +16,7 @@ import org.eclipse.jetty.util.ssl.SslContextFactory;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A client's connection over TLS that can tell when the client goes. Thread-safe. */
+/** A TLS client connection that can detect a disconnect. Thread-safe. */
 final class TlsConnection extends SslConnection {
     private static final Logger LOG = LoggerFactory.getLogger(TlsConnection.class);
 
@@ -57,12 +57,12 @@ final class TlsConnection extends SslConnection {
         }
     }
 
-    /** Makes such connections. Thread-safe. */
+    /** Creates TLS connections. Thread-safe. */
     static final class Factory extends SslConnectionFactory {
-        /** {@code next} is the protocol inside. */
+        /** {@code next} is the protocol that runs over TLS. */
         Factory(ServerTls tls, String next) {
             super(new Engines(tls), next);
-            // Jetty would compare host names with the certificate; over TLS any name will do.
+            // Jetty would check the host name against the certificate, but any host name is accepted over TLS.
             setEnsureSecureRequestCustomizer(false);
             addBean(new Failures());
         }
@@ -73,7 +73,7 @@ final class TlsConnection extends SslConnection {
         }
     }
 
-    /** Leaves the engines, and what they are made of, to {@link ServerTls}. */
+    /** Delegates creating and configuring engines to {@link ServerTls}. */
     private static final class Engines extends SslContextFactory.Server {
         private final ServerTls tls;
 

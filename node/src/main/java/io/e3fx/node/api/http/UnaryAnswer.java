@@ -2,7 +2,7 @@ package io.e3fx.node.api.http;
 
 import java.util.concurrent.atomic.AtomicReference;
 
-/** The answer to a single call, which comes when the method gives it. Thread-safe. */
+/** Holds the response to a unary call once the method provides it. Thread-safe. */
 final class UnaryAnswer<R> implements AnswerStream<R>, Responder<R> {
     private final Call call;
     private final AtomicReference<Next<R>> given = new AtomicReference<>(new Next.Nothing<>());

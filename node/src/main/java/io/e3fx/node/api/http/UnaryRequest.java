@@ -3,7 +3,10 @@ package io.e3fx.node.api.http;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** A call with a single request, which counts when it is there as a whole: a call that breaks off before changes nothing. */
+/**
+ * A single-request call. The method runs only after the client has finished sending, so a call aborted earlier has no
+ * effect.
+ */
 final class UnaryRequest<Q, R> implements BidiStream<Q, R> {
     private final Function<Q, AnswerStream<R>> function;
     private @Nullable Q request;

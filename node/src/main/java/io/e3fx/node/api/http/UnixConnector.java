@@ -53,7 +53,9 @@ final class UnixConnector extends ClientConnector {
         }
     }
 
-    /** Deletes the socket of a process that was killed; never another kind of file, or a socket that is in use. */
+    /**
+     * Deletes a socket file left by a killed process. Never deletes another kind of file or a socket that is in use.
+     */
     private void deleteIfStale() throws IOException {
         if (!Files.exists(socket.getPath())
                 || !Files.readAttributes(socket.getPath(), BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS)

@@ -11,13 +11,13 @@ import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.thread.Invocable;
 
 /**
- * Reads a body that the request does not need: of GET, of a type that is ignored, of a refused request. It is read before the
- * answer, as etcd does. Otherwise the connection could not be used again, and a client whose connection is closed with unread
- * bytes may lose the answer. A change waits for it, too, and is not carried out when the body breaks off, because that
- * request was only half sent. Confined to the threads on which Jetty calls it in turn.
+ * Drains a request body that is not needed, as with a GET, an ignored content type or a rejected request. As in etcd,
+ * this happens before responding. Otherwise the connection could not be reused, and closing it with unread bytes could
+ * make the client lose the response. A write also waits for the body, and is not executed if the body is truncated. Not
+ * thread-safe; Jetty calls it serially.
  */
 final class UnreadBody implements Invocable.Task {
-    /** As much as of a form that is too long; a client that sends more loses the answer. */
+    /** The same drain limit as for an oversized form. A client that sends more may lose the response. */
     private static final long MOST_BYTES = 64 << 20;
 
     private final Request request;
@@ -32,8 +32,8 @@ final class UnreadBody implements Invocable.Task {
     }
 
     /**
-     * Continues when the body is there; at once if it was read already, or the client waits to be asked for it. After a body
-     * that is too long or cannot be read, the answer is the connection's last.
+     * Drains the body, then runs {@code then}. Does not wait if the body was already read or the client expects 100
+     * Continue. If the body is too long or unreadable, the connection is closed after the response.
      */
     static void passOver(Request request, Response response, Runnable then) {
         await(request, then, _ -> {
@@ -42,7 +42,7 @@ final class UnreadBody implements Invocable.Task {
         });
     }
 
-    /** The same, but goes on with {@code broken} after a body that can't be read, or is too long. */
+    /** Drains the body, then runs {@code then}. Calls {@code broken} instead if the body is too long or unreadable. */
     static void await(Request request, Runnable then, Consumer<Throwable> broken) {
         String expectation = HttpHeaderValue.CONTINUE.asString();
         if (request.getHeaders().contains(HttpHeader.EXPECT, expectation)) {

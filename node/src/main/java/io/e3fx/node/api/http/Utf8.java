@@ -2,11 +2,11 @@ package io.e3fx.node.api.http;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-/** Tells characters from bytes that are none. */
+/** UTF-8 validation. */
 public final class Utf8 {
     private Utf8() {}
 
-    /** Whether a text of which each character is one byte is UTF-8. */
+    /** Returns whether the bytes, given as one character each, are valid UTF-8. */
     public static boolean isValid(String octets) {
         byte[] bytes = octets.getBytes(ISO_8859_1);
         int at = 0;
@@ -20,15 +20,18 @@ public final class Utf8 {
         return true;
     }
 
-    /** How many bytes the character that begins at {@code at} has (2 to 4); 0 when no valid one is there before {@code end}. */
+    /**
+     * Returns the length (2 to 4) of the multi-byte sequence at offset {@code at}, or 0 if it is invalid or extends
+     * past {@code end}.
+     */
     public static int sequenceLength(byte[] text, int at, int end) {
         int first = text[at] & 0xff;
         if (first >= 0xc2 && first <= 0xdf) {
             return follows(text, end, at + 1, 0x80, 0xbf) ? 2 : 0;
         }
         if (first >= 0xe0 && first <= 0xef) {
-            int low = first == 0xe0 ? 0xa0 : 0x80; // nothing longer than needed
-            int high = first == 0xed ? 0x9f : 0xbf; // no halves of UTF-16 pairs
+            int low = first == 0xe0 ? 0xa0 : 0x80; // no overlong encodings
+            int high = first == 0xed ? 0x9f : 0xbf; // no surrogates
             return follows(text, end, at + 1, low, high) && follows(text, end, at + 2, 0x80, 0xbf) ? 3 : 0;
         }
         if (first >= 0xf0 && first <= 0xf4) {

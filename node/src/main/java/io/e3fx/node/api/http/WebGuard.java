@@ -12,20 +12,19 @@ import org.eclipse.jetty.http.HttpHeader;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps pages of the internet away from a member on the user's own machine, although etcd's CORS headers would let them in:
- *
+ * Protects a member on the user's machine from web pages, which etcd's CORS headers would allow. Rejects:
  * <ul>
- *   <li>(a) a browser says that the request comes from another site: refused, unless that origin is named in {@code --cors};
- *   <li>(b) a writing request names a foreign {@code Origin}: refused too, for browsers that say no more than that;
- *   <li>(c) on loopback, a {@code Host} with a dotted name that this member does not know: somebody's name server points at
- *       this machine (DNS rebinding). IP addresses, single names, and those below {@code localhost} and {@code internal} that
- *       mean this machine are nobody's on the internet (docs/etcd.md).
+ * <li>(a) a request that the browser marks as coming from another site, unless {@code --cors} lists its origin;
+ * <li>(b) a write with a foreign {@code Origin}, for browsers that send only that header;
+ * <li>(c) on loopback, a {@code Host} with an unknown dotted name, which indicates DNS rebinding. IP addresses,
+ *     single-label names, and this machine's names under {@code localhost} and {@code internal} are accepted, because
+ *     they cannot be registered on the internet (docs/etcd.md).
  * </ul>
  *
- * <p>{@code *}, the default of both flags, allows no foreign page. Immutable.
+ * <p>{@code *}, the default of {@code --cors} and {@code --host-whitelist}, does not admit foreign pages. Immutable.
  */
 final class WebGuard {
-    /** The machine itself, as its containers call it. */
+    /** The names by which containers reach their host. */
     private static final Set<String> HOST_OF_CONTAINERS = Set.of("host.docker.internal", "host.containers.internal");
 
     private final Set<String> namedOrigins;
@@ -33,18 +32,18 @@ final class WebGuard {
     private final Set<String> knownHosts;
 
     /**
-     * The refusal of a request.
+     * Why a request is rejected.
      *
      * @param status 403 or 421
-     * @param text the reason, for people
+     * @param text a human-readable reason
      */
     record Refusal(int status, String text) {}
 
-    /** The listener of the request. */
+    /** The kind of listener that received the request. */
     enum Listener {
         LOOPBACK,
         OTHER,
-        /** Over TLS: the client has compared the name with the certificate, so that any will do, as in etcd. */
+        /** TLS. As in etcd, any host name is accepted, because the client has checked it against the certificate. */
         SECURE
     }
 
@@ -59,14 +58,14 @@ final class WebGuard {
     }
 
     /**
-     * Empty when the request may pass.
+     * Returns the rejection, or empty if the request is allowed.
      *
-     * @param authority the host that the request line names, with its port; empty when it names none
+     * @param authority the host and port in the request line; empty if it has none
      */
     Optional<Refusal> check(String method, String authority, HttpFields headers, Listener listener) {
         String host = headers.get(HttpHeader.HOST);
-        // A browser repeats the host of an absolute target in the header Host, so only a whitelist
-        // needs both (case absolute-form).
+        // Browsers repeat the host of an absolute target in the Host header, so both need checking only with a
+        // whitelist (case absolute-form).
         String target = hostWhitelist.contains("*") ? "" : authority;
         for (String named : List.of(target, host == null ? "" : host)) {
             if (!named.isEmpty() && !isServed(hostName(named), listener)) {
@@ -104,8 +103,8 @@ final class WebGuard {
     }
 
     /**
-     * Whether this host name is served. On loopback names that nobody on the internet can own always pass; elsewhere a
-     * whitelist is as strict as etcd's.
+     * Returns whether the host name is accepted. Loopback listeners always accept names that cannot be registered on
+     * the internet. Other listeners apply the whitelist as strictly as etcd.
      */
     private boolean isServed(String host, Listener listener) {
         return switch (listener) {
@@ -125,7 +124,10 @@ final class WebGuard {
         return knownHosts.contains(name) || knownHosts.contains(withoutFinalDot(name));
     }
 
-    /** A name with a dot inside that is no IP address (of IPv6 it has a colon; of IPv4, however short, a numeric end). */
+    /**
+     * Returns whether the host contains a dot and is not an IP address. IPv6 addresses contain a colon; IPv4 addresses,
+     * even abbreviated, end in a number.
+     */
     private static boolean isDottedName(String host) {
         String name = withoutFinalDot(host);
         int dot = name.lastIndexOf('.');

@@ -1,12 +1,12 @@
 /**
- * HTTP for all APIs of a member: connections, requests and answers, the guard against foreign web pages, and the parts that
- * the APIs share. The only package that knows Jetty; an {@link io.e3fx.node.api.http.Api} sees no more of it than {@link
+ * The HTTP layer shared by a member's APIs: connections, requests, responses and protection from foreign web pages.
+ * This is the only package that depends on Jetty; an {@link io.e3fx.node.api.http.Api} sees only {@link
  * io.e3fx.node.api.http.ServerExchange}.
  *
  * <p>Methods that clients call over gRPC or its JSON gateway are {@link io.e3fx.node.api.http.Rpc}s.
  *
- * <p>A request is handled on Jetty's selector thread as far as nothing has to be waited for. What completes later (a commit,
- * a read barrier, an event for a watcher) is handed over by {@link io.e3fx.node.api.http.SerialExecutor}, so that the apply thread
+ * <p>A request is handled on Jetty's selector thread until it has to wait. Asynchronous results (commits, read
+ * barriers, watch events) are dispatched through {@link io.e3fx.node.api.http.SerialExecutor}, so that the apply thread
  * never writes to a connection.
  */
 @NullMarked

@@ -15,8 +15,8 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * {@code /debug/vars}: what Go's expvar shows of an etcd, as far as a Java process has it: the command line, the memory and
- * how Raft stands. Names of users in the command line's URLs are left out. Thread-safe.
+ * {@code /debug/vars}: the parts of etcd's expvar output that apply to a Java process, namely the command line, memory
+ * statistics and Raft status. Credentials are removed from URLs in the command line. Thread-safe.
  */
 final class DebugVars {
     private static final Pattern USER_IN_URL = Pattern.compile("://[^/@]*@");

@@ -19,8 +19,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * Tells whether a member is healthy, as etcd 3.5 does (case health). {@code exclude=NAME} leaves out an alarm, or a check of
- * {@code /livez} and {@code /readyz}; {@code verbose} lists the checks. Thread-safe.
+ * Reports a member's health as etcd 3.5 does (case health). {@code exclude=NAME} ignores an alarm or a check of {@code
+ * /livez} and {@code /readyz}; {@code verbose} lists the checks. Thread-safe.
  */
 final class HealthEndpoints {
     /** The paths that run one check each. */
@@ -31,7 +31,7 @@ final class HealthEndpoints {
             "/readyz/serializable_read",
             "/readyz/linearizable_read");
 
-    /** How long a quorum may take to answer: as etcd's. */
+    /** The timeout for reaching a quorum, as in etcd. */
     private static final Duration HEALTH_CHECK = Duration.ofSeconds(1);
 
     private final ServedMember member;
@@ -44,7 +44,7 @@ final class HealthEndpoints {
         this.readiness = member.readiness();
     }
 
-    /** A line of what was looked at; why it failed is empty when it is well. */
+    /** The result of one check; {@code failure} is empty if it passed. */
     private record Check(String name, Optional<String> failure) {
         String line() {
             return failure.map(why -> "[-]" + name + " failed: " + why).orElseGet(() -> "[+]" + name + " ok");
@@ -52,8 +52,8 @@ final class HealthEndpoints {
     }
 
     /**
-     * Answers whether the member is healthy: it serves, has no alarm, knows a leader, and gets a quorum to answer within a
-     * second. With {@code serializable=true} it needs no quorum.
+     * Handles {@code /health}. A member is healthy if it is ready, has no alarm, has a leader and reaches a quorum
+     * within a second. With {@code serializable=true} it needs no leader or quorum.
      */
     void health(ServerExchange exchange) {
         Query query = Query.of(exchange);
@@ -75,12 +75,12 @@ final class HealthEndpoints {
         }
     }
 
-    /** Whether the process lives, with a quorum or without. */
+    /** Handles the liveness probe, which needs no quorum. */
     void live(ServerExchange exchange) {
         answer(exchange, withoutExcluded(exchange, List.of(ownRead())));
     }
 
-    /** Whether clients can be sent here. */
+    /** Handles the readiness probe, which reports whether the member can serve clients. */
     void ready(ServerExchange exchange) {
         List<Check> local = localChecks(exchange);
         checkQuorum(exchange, quorum -> {
@@ -158,7 +158,7 @@ final class HealthEndpoints {
         exchange.answerPage(503, "{\"health\":\"false\",\"reason\":\"" + reason + "\"}");
     }
 
-    /** The parameters, none of which needs an escape. */
+    /** The raw query parameters; none of the supported ones needs unescaping. */
     private record Query(List<String> parameters) {
         static Query of(ServerExchange exchange) {
             return new Query(List.of(exchange.target().query().split("&", -1)));

@@ -6,7 +6,7 @@ import io.e3fx.node.api.http.ServerExchange;
 import io.e3fx.node.stats.HttpMetrics;
 import java.util.function.IntSupplier;
 
-/** Serves what a member says about itself: versions, health, {@code /metrics} and {@code /debug/vars}. Thread-safe. */
+/** Serves the monitoring endpoints: version, health, {@code /metrics} and {@code /debug/vars}. Thread-safe. */
 public final class MetricsApi implements Api {
     private final VersionEndpoint version;
     private final HealthEndpoints health;
@@ -14,9 +14,9 @@ public final class MetricsApi implements Api {
     private final DebugVars debugVars;
 
     /**
-     * Serves the figures of {@code member}.
+     * Creates the monitoring API of {@code member}.
      *
-     * @param watchers how many there are now
+     * @param watchers supplies the current number of watchers
      */
     public MetricsApi(ServedMember member, IntSupplier watchers) {
         version = new VersionEndpoint(member.consensus());

@@ -20,7 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntSupplier;
 
-/** {@code /metrics}: the text for Prometheus. Thread-safe. */
+/** Serves {@code /metrics} in the Prometheus text format. Thread-safe. */
 final class MetricsEndpoint {
     private final ServedMember member;
     private final IntSupplier watchers;

@@ -18,10 +18,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Checks the rights of a request, once auth is enabled (case auth-flow). As in etcd the member that was asked decides, by its
- * own state at that time: a member counts a right that was taken away until it has applied that; a write that has passed is
- * not checked again when it is applied, and a watch that has begun goes on whatever happens to its rights. Thread-safe;
- * nothing here blocks.
+ * Authorizes requests while auth is enabled (case auth-flow). As in etcd, the receiving member decides from its own
+ * applied state. A revoked permission therefore works until that member has applied the revocation, a write is not
+ * checked again at apply time, and a running watch is unaffected by permission changes. Thread-safe and non-blocking.
  */
 final class AccessControl {
     private static final Logger LOG = LoggerFactory.getLogger(AccessControl.class);
@@ -33,41 +32,38 @@ final class AccessControl {
     private final Passwords passwords;
     private final RootCheck v3Root;
 
-    /**
-     * Puts it together.
-     *
-     * @param consensus whose state has the users and roles
-     * @param passwords checks those that were not seen before
-     */
     AccessControl(Consensus consensus, Passwords passwords) {
         this.consensus = consensus;
         this.passwords = passwords;
         this.v3Root = new RootCheck(EtcdApi.V3, passwords.bcrypt());
     }
 
-    /** The rights that a request needs. */
+    /** The permission that a request requires. */
     private sealed interface Demand {
         record OfKey(AccessRequest access) implements Demand {}
 
         record OfRoot() implements Demand {}
     }
 
-    /** Whether everybody may do all. */
+    /** Returns whether auth is disabled. */
     boolean isOpen() {
         return !auth().isEnabled();
     }
 
-    /** Goes on with {@code granted} if the sender may do that with the key, else answers 401, error 110. */
+    /**
+     * Runs {@code granted} if the caller has the requested access to the key; otherwise responds with 401 and error
+     * 110.
+     */
     void requireKey(ServerExchange exchange, AccessRequest access, Runnable granted) {
         require(exchange, new Demand.OfKey(access), granted);
     }
 
-    /** Goes on with {@code granted} if the sender has the role root, else answers 401 with a message. */
+    /** Runs {@code granted} if the caller has the root role; otherwise responds with 401 and a message. */
     void requireRoot(ServerExchange exchange, Runnable granted) {
         require(exchange, new Demand.OfRoot(), granted);
     }
 
-    /** Like {@link #requireRoot}, but while only v3 has auth enabled, requires a root user of v3. */
+    /** Like {@link #requireRoot}, but requires a v3 root user while only v3 has auth enabled. */
     void requireClusterRoot(ServerExchange exchange, Runnable granted) {
         State state = consensus.applied().state();
         if (EtcdApi.V2.isUnprotected(state)) {
@@ -115,7 +111,7 @@ final class AccessControl {
         }
         switch (BasicCredentials.of(exchange)) {
             case BasicCredentials.None() -> {
-                // A certificate that names no user is a guest's.
+                // A caller whose certificate matches no user is a guest.
                 boolean allowed = exchange.certifiedUser()
                         .flatMap(auth::user)
                         .map(user -> allows(auth, user, demand))
@@ -147,7 +143,7 @@ final class AccessControl {
                 failure -> answerFailure(exchange, failure));
     }
 
-    /** By what is true now: the check took its time. */
+    /** Authorizes against the current state, which may have changed during the password check. */
     private boolean allowsStill(V2User verified, Demand demand) {
         Auth auth = auth();
         return !auth.isEnabled()
@@ -187,7 +183,7 @@ final class AccessControl {
         }
     }
 
-    /** Also where a password was to be hashed. */
+    /** Responds to a failure to check or hash a password. */
     static void answerFailure(ServerExchange exchange, Throwable failure) {
         if (failure instanceof RejectedExecutionException) {
             exchange.answerMessage(503, BUSY);

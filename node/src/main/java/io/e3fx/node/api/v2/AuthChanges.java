@@ -10,7 +10,10 @@ import io.e3fx.node.v2.V2Role;
 import io.e3fx.node.v2.V2User;
 import java.nio.ByteBuffer;
 
-/** Proposes changes of users, roles and the switch, and answers with what came of them. Thread-safe; nothing here blocks. */
+/**
+ * Proposes auth changes (users, roles, enabling and disabling) and responds with the outcome. Thread-safe and
+ * non-blocking.
+ */
 final class AuthChanges {
     private static final ByteBuffer NOTHING = ByteBuffer.allocate(0);
 
@@ -20,7 +23,7 @@ final class AuthChanges {
         this.context = context;
     }
 
-    /** Proposes one; the request is answered later. */
+    /** Proposes the change and responds asynchronously. */
     void propose(ServerExchange exchange, V2AuthChange change) {
         Command<AuthOutcome> command =
                 new Command.ChangeAuth(change, context.clock().instant());

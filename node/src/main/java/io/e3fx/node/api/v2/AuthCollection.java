@@ -4,19 +4,19 @@ import io.e3fx.node.api.http.ServerExchange;
 import io.e3fx.node.v2.Auth;
 
 /**
- * The part in which {@code /v2/auth/users} and {@code /v2/auth/roles} differ. Thread-safe; the caller's rights are checked
- * already.
+ * The operations that differ between {@code /v2/auth/users} and {@code /v2/auth/roles}. Requests are already
+ * authorized. Thread-safe.
  */
 interface AuthCollection {
-    /** The list of all. */
+    /** Lists all users or roles. */
     Document list(Auth auth);
 
-    /** Answers with one of them. */
+    /** Responds with the named user or role. */
     void get(ServerExchange exchange, String name);
 
-    /** Makes or changes one of them as the body says. */
+    /** Creates or updates a user or role from the request body. */
     void put(ServerExchange exchange, String name, byte[] body);
 
-    /** Removes one of them. */
+    /** Deletes a user or role. */
     void delete(ServerExchange exchange, String name);
 }

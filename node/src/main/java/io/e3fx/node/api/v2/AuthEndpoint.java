@@ -9,7 +9,10 @@ import io.e3fx.node.api.http.ServerExchange;
 import io.e3fx.node.api.http.Utf8;
 import io.e3fx.node.v2.V2AuthChange;
 
-/** {@code /v2/auth}: users, roles and the switch (cases auth-enable-errors, auth-off). Thread-safe; nothing here blocks. */
+/**
+ * {@code /v2/auth}: manages users and roles, and enables or disables auth (cases auth-enable-errors, auth-off).
+ * Thread-safe and non-blocking.
+ */
 final class AuthEndpoint {
     static final String INVALID_JSON = "Invalid JSON in request body.";
     private static final String ENABLE = "/v2/auth/enable";
@@ -30,7 +33,6 @@ final class AuthEndpoint {
         this.roles = new RoleCollection(context, changes);
     }
 
-    /** Whether a path is one of those here. */
     static boolean serves(String path) {
         return path.equals(ENABLE) || (path + "/").startsWith(USERS + "/") || (path + "/").startsWith(ROLES + "/");
     }
@@ -46,7 +48,7 @@ final class AuthEndpoint {
         }
     }
 
-    /** {@code rest} is what is behind the collection's path: nothing, or a slash and maybe more. */
+    /** {@code rest} is the path after the collection's prefix; it is empty or starts with a slash. */
     private void handle(ServerExchange exchange, AuthCollection collection, String rest) {
         String name = rest.endsWith("/") ? rest.substring(0, rest.length() - 1) : rest;
         if (name.isEmpty()) {
@@ -96,7 +98,7 @@ final class AuthEndpoint {
         }
     }
 
-    /** Continues for root. Changes also require root while only v3 has auth enabled. */
+    /** Runs {@code granted} if the caller is root. Changes require root even if only v3 has auth enabled. */
     private void asRoot(ServerExchange exchange, Runnable granted) {
         Runnable next = () -> {
             V2Headers.nameCluster(exchange, context.clusterId());
@@ -113,7 +115,10 @@ final class AuthEndpoint {
         asRoot(exchange, () -> exchange.afterBody(granted));
     }
 
-    /** etcd reads the query, for nothing, but fails when it can't; answers in that case. */
+    /**
+     * Responds with 500 and returns false if the query is malformed. etcd does the same, although it ignores the
+     * parameters.
+     */
     static boolean hasReadableQuery(ServerExchange exchange) {
         try {
             RequestParameters.parse(NO_BODY, exchange.target().queryBytes());

@@ -12,7 +12,7 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** How users, roles and the switch look, in etcd's order of fields and with the final newline. */
+/** Renders users, roles and the auth status as JSON, with etcd's field order and trailing newline. */
 final class AuthJson {
     private static final int SMALL = 256;
 
@@ -22,7 +22,7 @@ final class AuthJson {
         return new JsonBytes(32).raw(KeyJson.ascii("{\"enabled\":" + auth.isEnabled() + "}\n"));
     }
 
-    /** A user that was made or changed, with the names of its roles. */
+    /** Renders a created or updated user with its role names. */
     static JsonBytes user(V2User user) {
         JsonBytes json = new JsonBytes(SMALL).raw(KeyJson.ascii("{\"user\":")).text(user.name());
         texts(json.raw(KeyJson.ascii(",\"roles\":")), user.roles());
@@ -35,20 +35,19 @@ final class AuthJson {
         return json.raw('\n');
     }
 
-    /** All roles. */
     static Document roles(Auth auth) {
         Stream<Piece> roles = array(auth.listedRoles().toList(), AuthJson::pieces);
         return document(concat(ascii("{\"roles\":"), roles, ascii("}\n")));
     }
 
-    /** All users, each with the whole of its roles; those that do not exist are left out. */
+    /** Renders all users with their role definitions, omitting roles that do not exist. */
     static Document users(Auth auth) {
         List<V2User> users = auth.listedUsers().toList();
         Stream<Piece> list = users.isEmpty() ? Stream.of(ascii("null")) : array(users, user -> pieces(auth, user));
         return document(concat(ascii("{\"users\":"), list, ascii("}\n")));
     }
 
-    /** One user with the whole of its roles. */
+    /** Renders one user with its role definitions. */
     static Document userWithRoles(Auth auth, V2User user) {
         return document(Stream.concat(pieces(auth, user), Stream.of(ascii("\n"))));
     }
@@ -70,7 +69,7 @@ final class AuthJson {
         };
     }
 
-    /** By concatenation, for that is lazy where a flat map holds the whole of what is inside. */
+    /** Uses {@code Stream.concat}, which stays lazy, whereas {@code flatMap} would buffer each inner stream. */
     private static Stream<Piece> concat(Piece first, Stream<Piece> middle, Piece last) {
         return Stream.concat(Stream.of(first), Stream.concat(middle, Stream.of(last)));
     }
@@ -94,7 +93,7 @@ final class AuthJson {
         return Stream.of(out -> role(out, role));
     }
 
-    /** The elements of an array that is not empty, with what is before, between and behind them. */
+    /** Renders a non-empty array, with brackets and commas. */
     private static <T> Stream<Piece> array(List<T> elements, Function<T, Stream<Piece>> pieces) {
         Stream<Piece> all = IntStream.range(0, elements.size())
                 .boxed()

@@ -10,7 +10,10 @@ import java.util.concurrent.CompletionException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The answer to a client when the cluster gave none, whether or not the write may still happen. */
+/**
+ * Responds to a request that failed to reach consensus. The response is the same whether or not the write may still be
+ * applied.
+ */
 final class ConsensusFailure {
     private static final Logger LOG = LoggerFactory.getLogger(ConsensusFailure.class);
     private static final StoreError TIMED_OUT =
@@ -18,13 +21,13 @@ final class ConsensusFailure {
 
     private ConsensusFailure() {}
 
-    /** About keys: error 300. */
+    /** Responds to a key request with error 300. */
     static void answer(ServerExchange exchange, Throwable failure) {
         log(failure);
         ErrorAnswer.send(exchange, TIMED_OUT);
     }
 
-    /** About all else. */
+    /** Responds to a non-key request with a generic 500. */
     static void answerMessage(ServerExchange exchange, Throwable failure) {
         log(failure);
         exchange.answerMessage(500, "Internal Server Error");

@@ -6,14 +6,17 @@ import io.e3fx.node.api.http.ServerExchange;
 /** JSON of any length that is rendered piece by piece. Confined to one thread at a time. */
 @FunctionalInterface
 interface Document {
-    /** Writes on until all is written (true) or {@code out} holds {@code enough} bytes or more (false). */
+    /**
+     * Continues rendering until the document is complete (returns true) or {@code out} holds at least {@code enough}
+     * bytes (returns false).
+     */
     boolean writeTo(JsonBytes out, int enough);
 
     /**
-     * Answers 200 with it: at once if it is short, else the rest is rendered while it is sent.
+     * Responds with 200 and this document. A document larger than one chunk is rendered while it is sent.
      *
-     * @param room about how many bytes a short one has
-     * @param chunkBytes about how many bytes are rendered at a time
+     * @param room the initial buffer size in bytes
+     * @param chunkBytes the approximate number of bytes rendered at a time
      */
     default void answer(ServerExchange exchange, int room, int chunkBytes) {
         JsonBytes chunk = new JsonBytes(room);

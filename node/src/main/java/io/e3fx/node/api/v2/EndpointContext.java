@@ -11,21 +11,14 @@ import io.e3fx.node.v2.V2ErrorCode;
 import java.time.InstantSource;
 import java.util.function.Consumer;
 
-/**
- * The common part of the endpoints that read and change the cluster's state.
- *
- * @param consensus takes writes and serves reads
- * @param access checks rights
- * @param clock stamps requests
- * @param limits the bounds of requests and answers
- */
+/** The dependencies shared by the endpoints that read and change the cluster's state. */
 record EndpointContext(Consensus consensus, AccessControl access, InstantSource clock, V2Limits limits) {
     private static final StoreError TOO_LARGE =
             new StoreError(V2ErrorCode.INVALID_FORM, Bytes.of("http: POST too large"), 0);
     private static final String MANY_BODIES = "too many concurrent large requests: try again";
     private static final StoreError NO_ROOM = new StoreError(V2ErrorCode.RAFT_INTERNAL, Bytes.of(MANY_BODIES), 0);
 
-    /** Passes the form to {@code consumer} when it has arrived; one that is too long is error 210. */
+    /** Reads a form body and passes it to {@code consumer}. Responds with error 210 if it is too long. */
     void readForm(ServerExchange exchange, Consumer<byte[]> consumer) {
         exchange.readBody(
                 limits.form(),
@@ -35,7 +28,7 @@ record EndpointContext(Consensus consensus, AccessControl access, InstantSource 
                         () -> ErrorAnswer.send(exchange, NO_ROOM)));
     }
 
-    /** Passes the JSON to {@code consumer} when it has arrived; one that is too long is answered 413. */
+    /** Reads a JSON body and passes it to {@code consumer}. Responds with 413 if it is too long. */
     void readJson(ServerExchange exchange, Consumer<byte[]> consumer) {
         String tooLong = "the request body is longer than " + limits.json().bytes() + " bytes";
         exchange.readBody(
@@ -46,12 +39,11 @@ record EndpointContext(Consensus consensus, AccessControl access, InstantSource 
                         () -> exchange.answerMessage(503, MANY_BODIES)));
     }
 
-    /** This member's own state. */
+    /** Returns the state that this member has applied. */
     State state() {
         return consensus.applied().state();
     }
 
-    /** The ID of the cluster in answers. */
     ClusterId clusterId() {
         return state().membership().clusterId();
     }

@@ -5,11 +5,11 @@ import io.e3fx.node.api.http.ServerExchange;
 import io.e3fx.node.v2.StoreError;
 import io.e3fx.node.v2.V2ErrorCode;
 
-/** Answers a client with an error of v2. */
+/** Sends v2 error responses. */
 final class ErrorAnswer {
     private ErrorAnswer() {}
 
-    /** Answers with it; its index is in the headers too. */
+    /** Sends the error, and repeats its index in a header. */
     static void send(ServerExchange exchange, StoreError error) {
         V2Headers.nameIndex(exchange, error.etcdIndex());
         exchange.answer(

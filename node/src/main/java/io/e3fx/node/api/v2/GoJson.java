@@ -15,12 +15,12 @@ import tools.jackson.core.TokenStreamFactory;
 import tools.jackson.core.json.JsonFactory;
 
 /**
- * Reads a body as etcd does, by the rules of Go's library: names of fields in any case, unknown ones passed over, of repeated
- * ones the last (objects are merged), null as if it were not there, bytes that are no UTF-8 as U+FFFD, and whatever follows
- * the first value not looked at. A value of another type is refused. Nothing here grows beyond the body's own size.
+ * Parses a body by the rules of Go's JSON library, as etcd does. Field names are case-insensitive, unknown fields are
+ * skipped, the last duplicate wins (objects are merged), null counts as absent, invalid UTF-8 becomes U+FFFD, and text
+ * after the first value is ignored. A value of the wrong type is rejected. Memory use is bounded by the body size.
  */
 final class GoJson {
-    /** The greatest depth, as that of Go; the size of the body bounds the rest. */
+    /** Go's nesting limit. All other sizes are bounded by the body size. */
     private static final int DEPTH = 10_000;
 
     private static final TokenStreamFactory FACTORY = JsonFactory.builder()
@@ -35,7 +35,7 @@ final class GoJson {
 
     private GoJson() {}
 
-    /** These bytes are no JSON, or not of the expected form. */
+    /** The input is not JSON, or does not have the expected structure. */
     static final class MismatchException extends Exception {
         private static final long serialVersionUID = 1L;
 
@@ -48,7 +48,7 @@ final class GoJson {
         }
     }
 
-    /** Takes the value at which the parser stands. */
+    /** Consumes the value at the parser's current token. */
     @FunctionalInterface
     interface Field {
         void read(JsonParser parser) throws MismatchException;
@@ -57,8 +57,8 @@ final class GoJson {
     /**
      * Reads an object.
      *
-     * @param fields by their names; each hears of its value whenever it comes
-     * @throws MismatchException when these bytes do not begin with such an object, or null
+     * @param fields the handlers by field name; each is called for every occurrence of its field
+     * @throws MismatchException if the body starts with neither a matching object nor null
      */
     static void read(byte[] body, Map<String, Field> fields) throws MismatchException {
         try (JsonParser parser = parser(body)) {
@@ -71,7 +71,7 @@ final class GoJson {
         }
     }
 
-    /** Reads these bytes, with all Jackson's own limits lifted. */
+    /** Creates a parser without Jackson's default limits. */
     static JsonParser parser(byte[] body) {
         return FACTORY.createParser(ObjectReadContext.empty(), GoText.decoded(body));
     }
@@ -94,7 +94,7 @@ final class GoJson {
         };
     }
 
-    /** One text; null is passed over. */
+    /** Reads a string; ignores null. */
     static Field text(Consumer<String> taker) {
         return parser -> {
             if (!isNull(parser)) {
@@ -103,7 +103,7 @@ final class GoJson {
         };
     }
 
-    /** A list of texts, or empty for null. A null in the list is an empty text. */
+    /** Reads a list of strings. A null list becomes an empty optional, and a null element an empty string. */
     static Field texts(Consumer<Optional<List<String>>> taker) {
         return parser -> {
             if (isNull(parser)) {
@@ -141,7 +141,7 @@ final class GoJson {
                 .findFirst();
     }
 
-    /** Compares without regard to case, also for the two letters beyond ASCII whose other case is in ASCII. */
+    /** Compares ignoring case. The Kelvin sign and the long s also match the ASCII letters that they fold to. */
     static boolean isSame(String name, String known) {
         if (name.length() != known.length()) {
             return false;

@@ -9,9 +9,9 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 
 /**
- * A growing array of JSON, written as bytes with etcd's escaping (case value-characters and its siblings): {@code <}, {@code >},
- * {@code &}, U+2028 and U+2029 as escapes, control characters in lower-case hex, and the escape of U+FFFD for each byte that
- * is no UTF-8. Confined to one thread at a time.
+ * A growable JSON byte buffer with etcd's escaping (case value-characters and related cases). {@code <}, {@code >},
+ * {@code &}, U+2028 and U+2029 are escaped, control characters use lower-case hex, and each invalid UTF-8 byte becomes
+ * an escaped U+FFFD. Confined to one thread at a time.
  */
 final class JsonBytes {
     private static final byte[] HEX = "0123456789abcdef".getBytes(ISO_8859_1);
@@ -20,10 +20,10 @@ final class JsonBytes {
     private static final byte[] LINE_SEPARATOR = "\\u2028".getBytes(ISO_8859_1);
     private static final byte[] PARAGRAPH_SEPARATOR = "\\u2029".getBytes(ISO_8859_1);
 
-    /** In UTF-8. */
+    /** The maximum length of a UTF-8 sequence. */
     private static final int LONGEST_CHARACTER = 4;
 
-    /** True for the bytes that stand for themselves. */
+    /** True for the bytes that need no escaping. */
     private static final boolean[] PLAIN = new boolean[256];
 
     static {
@@ -44,17 +44,16 @@ final class JsonBytes {
         return length;
     }
 
-    /** Forgets what is behind {@code newLength}. */
     void truncate(int newLength) {
         length = newLength;
     }
 
-    /** The bytes so far; no code may write on while this is in use. */
+    /** Returns a view of the content. Do not write to this object while the view is in use. */
     ByteBuffer toBuffer() {
         return ByteBuffer.wrap(bytes, 0, length);
     }
 
-    /** ASCII as it is. */
+    /** Appends ASCII without escaping. */
     JsonBytes raw(byte[] ascii) {
         ensureRoom(ascii.length);
         System.arraycopy(ascii, 0, bytes, length, ascii.length);
@@ -68,7 +67,7 @@ final class JsonBytes {
         return this;
     }
 
-    /** Adds the bytes of another one unchanged. */
+    /** Appends another buffer's content without escaping. */
     JsonBytes raw(JsonBytes other) {
         ensureRoom(other.length);
         System.arraycopy(other.bytes, 0, bytes, length, other.length);
@@ -80,17 +79,17 @@ final class JsonBytes {
         return raw(Long.toString(number).getBytes(ISO_8859_1));
     }
 
-    /** A string with its quotes. */
+    /** Appends a quoted string. */
     JsonBytes text(String text) {
         return text(Bytes.of(text));
     }
 
-    /** A string with its quotes. */
+    /** Appends a quoted string. */
     JsonBytes text(Bytes text) {
         return raw('"').escaped(text).raw('"');
     }
 
-    /** A key with its quotes. */
+    /** Appends a quoted key. */
     JsonBytes key(KeyPath key) {
         raw('"');
         if (key.isRoot()) {
@@ -102,7 +101,7 @@ final class JsonBytes {
         return raw('"');
     }
 
-    /** The inside of a string. */
+    /** Appends escaped text without quotes. */
     JsonBytes escaped(Bytes text) {
         int size = text.length();
         ensureRoom(size);
@@ -147,7 +146,9 @@ final class JsonBytes {
         }
     }
 
-    /** Writes the character that begins at {@code at}, or the replacement for one byte; gives how many bytes that were. */
+    /**
+     * Appends the character at offset {@code at}, or U+FFFD for an invalid byte. Returns the number of bytes consumed.
+     */
     private int multiByte(Bytes text, int at) {
         int copied = Math.min(LONGEST_CHARACTER, text.length() - at);
         ensureRoom(copied);

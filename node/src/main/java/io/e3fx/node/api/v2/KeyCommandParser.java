@@ -9,10 +9,7 @@ import io.e3fx.node.v2.V2Condition;
 import java.time.Instant;
 import java.util.Optional;
 
-/**
- * Makes the command that a writing request asks for (v2 API, api.md; cases create-ignores-compare and those of the group
- * "compare").
- */
+/** Converts a write request into a command (v2 API, api.md; case create-ignores-compare and the "compare" group). */
 final class KeyCommandParser {
     private KeyCommandParser() {}
 

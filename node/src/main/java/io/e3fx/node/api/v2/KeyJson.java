@@ -8,7 +8,7 @@ import io.e3fx.node.v2.StoreError;
 import io.e3fx.node.v2.V2Event;
 import io.e3fx.text.GoFormat;
 
-/** How events and errors of the keyspace look, in etcd's order of fields and with the final newline. */
+/** Renders key events and errors as JSON, with etcd's field order and trailing newline. */
 final class KeyJson {
     private static final byte[] ACTION = ascii("{\"action\":\"");
     private static final byte[] NODE = ascii("\",\"node\":");
@@ -27,7 +27,7 @@ final class KeyJson {
     private static final byte[] CAUSE = ascii(",\"cause\":");
     private static final byte[] INDEX = ascii(",\"index\":");
 
-    /** Room for the fields of two nodes without their keys and values. */
+    /** The buffer space for two nodes, excluding their keys and values. */
     private static final int FIELDS = 400;
 
     private KeyJson() {}
@@ -50,7 +50,7 @@ final class KeyJson {
         return image.value().isPresent() ? image.value().get().length() : 0;
     }
 
-    /** All that {@code noValueOnSuccess=true} leaves. */
+    /** Renders the response for {@code noValueOnSuccess=true}. */
     static JsonBytes actionOnly(V2Event.Action action) {
         return new JsonBytes(40).raw(ACTION).raw(ascii(action.word())).raw(ACTION_END);
     }
@@ -76,7 +76,7 @@ final class KeyJson {
         json.raw('}');
     }
 
-    /** The fields of an expiry, if there is one; the TTL only when something is left of it. */
+    /** Appends the expiration time, if any, and the remaining TTL if it is positive. */
     static void expiry(JsonBytes json, Expiry expiry, long ttlSeconds) {
         if (expiry.isNever()) {
             return;

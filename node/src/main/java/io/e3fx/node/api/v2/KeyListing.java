@@ -10,8 +10,8 @@ import java.util.Iterator;
 import java.util.Map;
 
 /**
- * The answer to a read, rendered piece by piece from the immutable tree, so that a listing of any size and depth needs
- * little memory and no stack. Children come in the order of their names' bytes. Confined to one thread at a time.
+ * The response to a read, rendered incrementally from the immutable tree, so that a listing of any size and depth needs
+ * little memory and no recursion. Children are sorted bytewise by name. Confined to one thread at a time.
  */
 final class KeyListing implements Document {
     private static final byte[] START = KeyJson.ascii("{\"action\":\"get\",\"node\":{");
@@ -28,7 +28,7 @@ final class KeyListing implements Document {
     private final boolean recursive;
     private final Instant now;
 
-    /** The escaped text of the key at hand. */
+    /** The escaped text of the current key. */
     private final JsonBytes keyText = new JsonBytes(64);
 
     private final Deque<Open> open = new ArrayDeque<>();
@@ -48,7 +48,7 @@ final class KeyListing implements Document {
         }
     }
 
-    /** A read of {@code node} at {@code top}; {@code now} says how much is left of each TTL. */
+    /** Creates a listing of {@code node}, whose key is {@code top}. Remaining TTLs are relative to {@code now}. */
     KeyListing(KeyPath top, TreeNode node, boolean recursive, Instant now) {
         this.top = top;
         this.node = node;
@@ -94,7 +94,7 @@ final class KeyListing implements Document {
         end(out, parent.directory);
     }
 
-    /** Writes a file as a whole, and the begin of a directory. */
+    /** Writes a complete file node, or the start of a directory node. */
     private void begin(JsonBytes out, TreeNode begun) {
         boolean isRoot = keyText.length() == 0;
         if (!isRoot) {

@@ -8,8 +8,8 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * The parameters of a request about keys. All are checked for all methods, in etcd's order, and the first problem ends the
- * request (case check-order). Immutable.
+ * The parameters of a key request. All are validated regardless of the HTTP method, in etcd's order, and the first
+ * error fails the request (case check-order). Immutable.
  */
 final class KeyParameters {
     private final long prevIndex;
@@ -27,9 +27,9 @@ final class KeyParameters {
     private final Bytes value;
 
     /**
-     * Reads and checks them.
+     * Parses and validates the parameters.
      *
-     * @throws MalformedRequestException for the first problem
+     * @throws MalformedRequestException for the first error
      */
     static KeyParameters parse(byte[] body, byte[] query, String method) throws MalformedRequestException {
         RequestParameters form;
@@ -45,7 +45,7 @@ final class KeyParameters {
         prevIndex = index(form, "prevIndex");
         waitIndex = index(form, "waitIndex");
         recursive = flag(form, "recursive");
-        flag(form, "sorted"); // ours are always sorted
+        flag(form, "sorted"); // only validated: listings are always sorted
         wait = flag(form, "wait");
         dir = flag(form, "dir");
         quorum = flag(form, "quorum");
@@ -83,7 +83,7 @@ final class KeyParameters {
                 : Optional.of(new V2Condition(prevValue, prevIndex));
     }
 
-    /** Unsigned; 0 when not given. */
+    /** Returns the index as an unsigned number, or 0 if it was not given. */
     long waitIndex() {
         return waitIndex;
     }
@@ -112,7 +112,7 @@ final class KeyParameters {
         return noValueOnSuccess;
     }
 
-    /** Unsigned. */
+    /** Returns the TTL as an unsigned number. */
     OptionalLong ttlSeconds() {
         return ttlSeconds;
     }

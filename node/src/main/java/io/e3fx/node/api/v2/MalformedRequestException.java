@@ -4,7 +4,7 @@ import io.e3fx.node.v2.Bytes;
 import io.e3fx.node.v2.StoreError;
 import io.e3fx.node.v2.V2ErrorCode;
 
-/** A request that ends while it is parsed, with an error of v2 whose index is 0. */
+/** A request could not be parsed. Carries a v2 error with index 0. */
 final class MalformedRequestException extends Exception {
     private static final long serialVersionUID = 1L;
 

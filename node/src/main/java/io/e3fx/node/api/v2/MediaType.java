@@ -5,7 +5,9 @@ import java.util.HashSet;
 import java.util.Locale;
 import java.util.Set;
 
-/** Reads a {@code Content-Type} as etcd does, whose words stand in error 210 (case form-content-type-bad). */
+/**
+ * Parses a {@code Content-Type} as etcd does, and reports error 210 with etcd's messages (case form-content-type-bad).
+ */
 final class MediaType {
     static final String FORM = "application/x-www-form-urlencoded";
     private static final String SEPARATORS = "()<>@,;:\\\"/[]?=";
@@ -18,9 +20,9 @@ final class MediaType {
     }
 
     /**
-     * The type without its parameters, in lower case.
+     * Returns the type without its parameters, in lower case.
      *
-     * @throws MalformedRequestException 210, when the header is no media type
+     * @throws MalformedRequestException with error 210 if the header is not a valid media type
      */
     static String of(String contentType) throws MalformedRequestException {
         if (contentType.equals(FORM)) {
@@ -59,7 +61,7 @@ final class MediaType {
         skipBlanks();
         while (at < text.length()) {
             if (text.substring(at).strip().equals(";")) {
-                return; // one at the end is nothing
+                return; // a trailing semicolon is ignored
             }
             boolean separated = skip(';');
             skipBlanks();

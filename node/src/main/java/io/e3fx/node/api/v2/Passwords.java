@@ -13,12 +13,12 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.ThreadFactory;
 
-/** Hashes and checks passwords by {@link Bcrypt}, and remembers the right ones. Thread-safe. */
+/** Hashes and verifies passwords with {@link Bcrypt}, and caches successful verifications. Thread-safe. */
 final class Passwords {
     private final Bcrypt bcrypt;
     private final VerifiedPasswords verified;
 
-    /** Checks that are waited for, so that many requests of one user cost one. */
+    /** The checks in progress, so that concurrent requests with the same credentials share one check. */
     private final ConcurrentMap<ByteBuffer, CompletableFuture<Boolean>> underWay = new ConcurrentHashMap<>();
 
     Passwords(V2Limits.Passwords limits, ThreadFactory threads) {
@@ -26,22 +26,21 @@ final class Passwords {
         verified = new VerifiedPasswords(limits.verified(), new SecureRandom());
     }
 
-    /** The threads that check passwords. */
     Bcrypt bcrypt() {
         return bcrypt;
     }
 
-    /** Hashes a new password, which is not empty. */
+    /** Hashes a non-empty password. */
     CompletableFuture<V2PasswordHash> hash(String password) {
         return bcrypt.hash(password.getBytes(UTF_8), Bcrypt.DEFAULT_COST, V2PasswordHash::new);
     }
 
-    /** Whether that password was found right before, with the users and roles as they are in {@code auth}. */
+    /** Returns whether the password has already been verified against this version of {@code auth}. */
     boolean isVerified(Auth auth, V2User user, byte[] password) {
         return verified.contains(auth, user, verified.tag(user.password(), password));
     }
 
-    /** Checks it; a right one is remembered. */
+    /** Verifies the password and caches a successful result. */
     CompletableFuture<Boolean> check(Auth auth, V2User user, byte[] password) {
         byte[] tag = verified.tag(user.password(), password);
         ByteBuffer key = ByteBuffer.wrap(tag);

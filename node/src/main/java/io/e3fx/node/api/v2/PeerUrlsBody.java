@@ -12,7 +12,7 @@ import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 
 /**
- * The document {@code {"peerURLs":[...]}} that adds or moves a member. It reports problems in etcd's words (cases
+ * The {@code {"peerURLs":[...]}} body of a request to add or update a member. Error messages match etcd's (cases
  * members-post-bad, members-post-bad-json).
  */
 final class PeerUrlsBody {
@@ -31,10 +31,10 @@ final class PeerUrlsBody {
     }
 
     /**
-     * Reads the document.
+     * Parses the document.
      *
      * @return at least one URL
-     * @throws MalformedException when it is none
+     * @throws MalformedException if the document or one of its URLs is invalid
      */
     static List<MemberUrl> read(byte[] document) throws MalformedException {
         Optional<String> problem = GoSyntax.problem(document);
@@ -57,7 +57,9 @@ final class PeerUrlsBody {
         return texts.stream().map(MemberUrl::new).toList();
     }
 
-    /** The problem that Go's reader of URLs finds in one without a scheme, before it looks at the parts. */
+    /**
+     * Returns the error that Go's URL parser reports for a URL without a scheme, before it validates the components.
+     */
     private static Optional<String> unparsable(String text) {
         if (!WITHOUT_SCHEME.matcher(text).matches()) {
             return Optional.empty();
@@ -109,7 +111,7 @@ final class PeerUrlsBody {
         }
     }
 
-    /** Remembers the first mismatch, which is reported when all is read. */
+    /** Records the first type mismatch, which is reported after parsing. */
     private void mismatch(JsonToken value, String type) {
         json.skipChildren();
         if (firstMismatch.isEmpty()) {
@@ -128,7 +130,7 @@ final class PeerUrlsBody {
         };
     }
 
-    /** Says what is wrong. */
+    /** The document is invalid; the message says why. */
     static final class MalformedException extends Exception {
         private static final long serialVersionUID = 1L;
 

@@ -32,7 +32,7 @@ final class RoleCollection implements AuthCollection {
         }
     }
 
-    /** Also where a user has such a role. */
+    /** Responds with 404. Also used when a user refers to a role that does not exist. */
     static void answerMissing(ServerExchange exchange, String name) {
         exchange.answerMessage(404, "auth: Role " + name + " does not exist.");
     }

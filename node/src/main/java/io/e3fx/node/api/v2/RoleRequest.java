@@ -8,17 +8,16 @@ import java.util.Optional;
 import tools.jackson.core.JsonParser;
 
 /**
- * The body of a PUT of a role. Immutable.
+ * The body of a PUT request for a role. Immutable.
  *
- * @param name empty when none was sent
- * @param permissions those of a new role
- * @param grant patterns to give
- * @param revoke patterns to take
+ * @param name empty if absent
+ * @param permissions the permissions of a new role
+ * @param grant key patterns to grant
+ * @param revoke key patterns to revoke
  */
 record RoleRequest(
         String name, V2Permissions permissions, Optional<V2Permissions> grant, Optional<V2Permissions> revoke) {
 
-    /** Reads it. */
     static RoleRequest read(byte[] body) throws GoJson.MismatchException {
         Draft draft = new Draft();
         GoJson.read(
@@ -31,7 +30,7 @@ record RoleRequest(
         return new RoleRequest(draft.name, draft.permissions.value, draft.grant.ifGiven(), draft.revoke.ifGiven());
     }
 
-    /** Whether a role is to be changed, not made. */
+    /** Returns whether the request updates an existing role instead of creating one. */
     boolean isUpdate() {
         return isSome(grant) || isSome(revoke);
     }
@@ -47,7 +46,7 @@ record RoleRequest(
         private final PermissionsDraft revoke = new PermissionsDraft();
     }
 
-    /** Reads {@code {"kv":{"read":[...],"write":[...]}}}, as often as it comes. */
+    /** Reads {@code {"kv":{"read":[...],"write":[...]}}}, merging repeated occurrences. */
     private static final class PermissionsDraft implements GoJson.Field {
         private final GoJson.Field object = GoJson.object(Map.of(
                 "kv",

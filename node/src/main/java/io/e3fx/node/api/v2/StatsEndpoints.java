@@ -38,7 +38,7 @@ final class StatsEndpoints {
         this.clock = member.clock();
     }
 
-    /** All members count the same writes; reads and watchers are this member's. */
+    /** Serves the store statistics. Write counts are cluster-wide; read and watcher counts are local. */
     void store(ServerExchange exchange) {
         WriteCounts writes = consensus.applied().state().v2().counts();
         ReadCounts.Reading reads = stats.reads().read();
@@ -92,7 +92,7 @@ final class StatsEndpoints {
         return JsonObject.EMPTY.with("latency", latencies).with("counts", counts);
     }
 
-    /** The messages between this member and its peers, and the leader. */
+    /** Serves this member's peer traffic statistics and its current leader. */
     void self(ServerExchange exchange) {
         Leadership leadership = consensus.leadership();
         SelfStats.Reading reading = stats.self().read();

@@ -6,17 +6,16 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The body of a PUT of a user. Immutable.
+ * The body of a PUT request for a user. Immutable.
  *
- * @param name empty when none was sent
- * @param password as it was sent, empty for none; never shown
- * @param roles those of a new user
- * @param grant roles to give
- * @param revoke roles to take
+ * @param name empty if absent
+ * @param password plain text, empty if absent; never printed
+ * @param roles the roles of a new user
+ * @param grant roles to grant
+ * @param revoke roles to revoke
  */
 record UserRequest(String name, String password, TextList roles, List<String> grant, List<String> revoke) {
 
-    /** Reads it. */
     static UserRequest read(byte[] body) throws GoJson.MismatchException {
         Draft draft = new Draft();
         GoJson.read(
@@ -35,7 +34,7 @@ record UserRequest(String name, String password, TextList roles, List<String> gr
                 draft.revoke.orElse(List.of()));
     }
 
-    /** Whether a user is to be changed, and surely not made. */
+    /** Returns whether the request grants or revokes roles, and therefore cannot create a user. */
     boolean isUpdate() {
         return !grant.isEmpty() || !revoke.isEmpty();
     }

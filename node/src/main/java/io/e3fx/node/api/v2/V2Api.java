@@ -8,7 +8,7 @@ import io.e3fx.node.machine.MembershipChanges;
 import io.e3fx.node.stats.HttpMetrics;
 import java.util.function.Predicate;
 
-/** Serves all paths below {@code /v2/}: finds the endpoint of a path (case unknown-paths). Thread-safe. */
+/** Routes all paths under {@code /v2/} to their endpoints (case unknown-paths). Thread-safe. */
 public final class V2Api implements Api {
     private static final String PREFIX = "/v2/";
 
@@ -20,20 +20,18 @@ public final class V2Api implements Api {
     private final AuthEndpoint auth;
     private final StatsEndpoints stats;
 
-    /** {@code --enable-v2}. */
+    /** The value of {@code --enable-v2}. */
     public enum Offer {
         SERVED,
         OFF
     }
 
     /**
-     * The v2 API of {@code member}.
+     * Creates the v2 API of {@code member}.
      *
-     * @param changes where changes of the membership go
-     * @param hub where watches wait; it must be told of each state that the member's consensus shows
-     * @param offer whether it is served at all; its users may administer the member in any case
-     * @param limits what is read and rendered at most
-     * @param hasAdminToken whether a request has this member's admin token, which permits membership changes
+     * @param hub holds the watchers; must be notified of every state that the member applies
+     * @param offer whether the API is served; v2 users can administer the member either way
+     * @param hasAdminToken tests whether a request has this member's admin token, which permits membership changes
      */
     public V2Api(
             ServedMember member,
@@ -116,8 +114,8 @@ public final class V2Api implements Api {
     }
 
     /**
-     * Goes on with {@code granted} for the name and password of a user with the role root while auth is enabled, else answers
-     * 401. The user is one of v2, or of v3 while only v3 has auth enabled.
+     * Runs {@code granted} if auth is enabled and the request has the name and password of a user with the root role;
+     * otherwise responds with 401. Checks v2 users, or v3 users while only v3 has auth enabled.
      */
     public void requireRootUser(ServerExchange exchange, Runnable granted) {
         access.requireRootUser(exchange, granted);

@@ -3,16 +3,14 @@ package io.e3fx.node.api.v2;
 import io.e3fx.node.api.http.RequestBody;
 
 /**
- * Bounds of the v2 API.
+ * Limits of the v2 API.
  *
- * @param form the longest form that is read: 10 MiB, as etcd's; a longer one is error 210
- * @param json the longest JSON that is read (users, roles, members): 1 MiB, which is more than anybody writes by hand and
- *     little to hold; a longer one is answered 413
- * @param chunkBytes about how much of a long listing is rendered at a time
- * @param passwords hashing and checking
+ * @param form the maximum form size (10 MiB, as in etcd); exceeding it yields error 210
+ * @param json the maximum JSON body size for users, roles and members (1 MiB, ample yet cheap to buffer); exceeding it
+ *     yields 413
+ * @param chunkBytes the approximate number of bytes of a large listing rendered at a time
  */
 public record V2Limits(RequestBody.Bounds form, RequestBody.Bounds json, int chunkBytes, Passwords passwords) {
-    /** The limits of a member. */
     public static final V2Limits DEFAULT = new V2Limits(
             new RequestBody.Bounds(10 << 20, 64 << 20),
             new RequestBody.Bounds(1 << 20, 16 << 20),
@@ -20,12 +18,11 @@ public record V2Limits(RequestBody.Bounds form, RequestBody.Bounds json, int chu
             Passwords.onThisMachine());
 
     /**
-     * The limits of bcrypt: one hash keeps a processor busy for some 50 ms.
+     * Limits for bcrypt, which takes about 50 ms of CPU time per hash.
      *
-     * @param threads half the processors, so that a flood of wrong passwords leaves the rest to serve
-     * @param waiting how many requests may wait for a thread: a further one would wait for seconds, so it is answered 503 at
-     *     once
-     * @param verified for how many users it remembers that the password was right; the least recently used goes first
+     * @param threads half of the CPUs, so that a flood of wrong passwords leaves the rest for other requests
+     * @param waiting the queue capacity; further requests would wait for seconds, so they get 503 immediately
+     * @param verified the number of users in the LRU cache of verified passwords
      */
     public record Passwords(int threads, int waiting, int verified) {
         static Passwords onThisMachine() {

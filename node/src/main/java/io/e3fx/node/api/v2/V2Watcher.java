@@ -7,7 +7,7 @@ import java.util.ArrayDeque;
 import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 
-/** One watcher's place in the line, and the events that wait for it. Thread-safe. */
+/** A registered watcher and its queue of undelivered events. Thread-safe. */
 final class V2Watcher {
     private final WatchHub hub;
     private final WatchScope scope;
@@ -15,10 +15,10 @@ final class V2Watcher {
     private final Span span;
     private final Runnable wakeUp;
 
-    /** Made with the first event: most watchers wait long with none. Guarded by this. */
+    /** Allocated on the first event, because most watchers are idle for a long time. Guarded by this. */
     private @Nullable Queue<V2Event> events;
 
-    /** Nothing more comes behind what is queued. Guarded by this. */
+    /** Whether no events will follow those already queued. Guarded by this. */
     private boolean ended;
 
     V2Watcher(WatchHub hub, WatchScope scope, long fromIndex, Span span, Runnable wakeUp) {
@@ -29,27 +29,27 @@ final class V2Watcher {
         this.wakeUp = wakeUp;
     }
 
-    /** How long a watcher wants to be told. */
+    /** How long a watch lasts. */
     enum Span {
-        /** A watch that ends with one event. */
+        /** Ends after the first event. */
         ONCE,
-        /** A watch for all events. */
+        /** Streams all events. */
         STREAM
     }
 
-    /** The next thing that a watcher finds when it looks. */
+    /** The result of polling a watcher. */
     sealed interface Next {
-        /** An event, which is now taken. */
+        /** An event, now removed from the queue. */
         record Told(V2Event event) implements Next {}
 
-        /** Nothing yet: a wake-up follows when that changes. */
+        /** No event yet; the watcher is woken when one arrives. */
         record Nothing() implements Next {}
 
-        /** Nothing ever again: the one event was taken, the watcher was too slow, or the state was replaced. */
+        /** The watch has ended: its single event was delivered, the watcher was too slow, or the state was replaced. */
         record Ended() implements Next {}
     }
 
-    /** Takes the next event. */
+    /** Polls for the next event. */
     synchronized Next next() {
         V2Event event = events == null ? null : events.poll();
         if (event != null) {
@@ -58,7 +58,7 @@ final class V2Watcher {
         return ended ? new Next.Ended() : new Next.Nothing();
     }
 
-    /** Gives up the place and what is queued. May be called more than once. */
+    /** Unregisters the watcher and discards its queued events. Idempotent. */
     void close() {
         hub.remove(this);
         synchronized (this) {
@@ -79,7 +79,7 @@ final class V2Watcher {
         return Long.compareUnsigned(etcdIndex, fromIndex) >= 0;
     }
 
-    /** Queues an event; true when the watcher has left the line: it has its one event, or was too slow for this one. */
+    /** Queues an event. Returns true if the watch has ended, because it wanted only one event or its queue was full. */
     synchronized boolean offer(V2Event event, int capacity) {
         if (ended) {
             return true;
@@ -99,7 +99,7 @@ final class V2Watcher {
         ended = true;
     }
 
-    /** Tells the watcher to look. Called without any lock. */
+    /** Signals the consumer to poll. Called without holding any lock. */
     void wake() {
         wakeUp.run();
     }

@@ -13,9 +13,9 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * Remembers which passwords bcrypt has found right, so that not every request needs a check. Holds no password and no hash of
- * bcrypt, but a keyed hash of both, with a key that only this process knows; so an entry can't outlive its user's password,
- * and the memory is of no use elsewhere. It forgets all when anything about users and roles changes. Thread-safe.
+ * Caches successful password checks, so that not every request needs bcrypt. Stores only an HMAC of the password and
+ * its bcrypt hash, with a per-process key. An entry therefore stops matching when the password changes, and is useless
+ * outside this process. Any change to users or roles clears the cache. Thread-safe.
  */
 final class VerifiedPasswords {
     private static final String ALGORITHM = "HmacSHA256";
@@ -23,13 +23,15 @@ final class VerifiedPasswords {
 
     private final SecretKeySpec key;
 
-    /** The tags by the names of the users, the least recently used first; guarded by this. */
+    /** The tags by user name, least recently used first; guarded by this. */
     private final Map<String, byte[]> tags;
 
-    /** The users and roles that the tags belong to, by identity: each change gives another object. Guarded by this. */
+    /**
+     * The auth state for which the tags are valid. Compared by identity, since every change creates a new object.
+     * Guarded by this.
+     */
     private Auth auth = Auth.UNTOUCHED;
 
-    /** Remembers {@code most} users. */
     VerifiedPasswords(int most, SecureRandom random) {
         byte[] keyBytes = new byte[KEY_BYTES];
         random.nextBytes(keyBytes);
@@ -44,19 +46,19 @@ final class VerifiedPasswords {
         };
     }
 
-    /** The keyed hash of a password and what it is compared with. */
+    /** Returns the HMAC of the stored hash and the presented password. */
     byte[] tag(V2PasswordHash hash, byte[] password) {
         try {
             Mac mac = Mac.getInstance(ALGORITHM);
             mac.init(key);
-            mac.update(hash.text().getBytes(StandardCharsets.US_ASCII)); // of one length
+            mac.update(hash.text().getBytes(StandardCharsets.US_ASCII)); // fixed length, so no separator
             return mac.doFinal(password);
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("HMAC-SHA-256 is not available", e);
         }
     }
 
-    /** Whether that is remembered; anything of before {@code current} is forgotten. */
+    /** Returns whether the tag is cached. Clears the cache first if the auth state has changed. */
     @SuppressWarnings("ReferenceEquality")
     synchronized boolean contains(Auth current, V2User user, byte[] tag) {
         if (auth != current) {
@@ -67,7 +69,7 @@ final class VerifiedPasswords {
         return known != null && MessageDigest.isEqual(known, tag);
     }
 
-    /** Remembers, unless users and roles are no longer what they were when the check began. */
+    /** Caches the tag, unless the auth state has changed since the check began. */
     @SuppressWarnings("ReferenceEquality")
     synchronized void add(Auth then, V2User user, byte[] tag) {
         if (auth == then) {

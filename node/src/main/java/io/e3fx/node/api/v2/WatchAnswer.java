@@ -8,7 +8,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 
-/** The answer to a client that watches: one JSON line for each event. */
+/** The body of a watch response: one JSON line per event. */
 interface WatchAnswer extends StreamingAnswer.Source {
     /** The events of a watch, until it ends. */
     record Events(V2Watcher watcher) implements WatchAnswer {
@@ -27,7 +27,7 @@ interface WatchAnswer extends StreamingAnswer.Source {
         }
     }
 
-    /** One event, and then nothing without an end. */
+    /** Sends one event, then stays open and idle indefinitely. */
     record OnlyEvent(Iterator<V2Event> event) implements WatchAnswer {
         OnlyEvent(V2Event event) {
             this(List.of(event).iterator());
@@ -40,7 +40,7 @@ interface WatchAnswer extends StreamingAnswer.Source {
 
         @Override
         public void close() {
-            // This answer has no place in the line.
+            // No watcher was registered.
         }
     }
 

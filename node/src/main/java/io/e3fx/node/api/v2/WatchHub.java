@@ -16,9 +16,9 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * All watchers of this member (cases watch-many, watch-past). The apply thread tells the hub of each change; the hub only
- * offers it to bounded queues and wakes the watchers concerned. It looks at the history and adds a watcher under one lock, so
- * a watcher misses nothing in between. Thread-safe.
+ * The v2 watchers of this member (cases watch-many, watch-past). The apply thread notifies the hub of each change; the
+ * hub only adds it to bounded queues and wakes the affected watchers. Searching the history and registering a watcher
+ * happen under one lock, so no event is missed in between. Thread-safe.
  */
 public final class WatchHub implements StateListener {
     private final WatchLimits limits;
@@ -28,9 +28,9 @@ public final class WatchHub implements StateListener {
     private EventHistory history;
 
     /**
-     * A hub without watchers.
+     * Creates an empty hub.
      *
-     * @param start the keyspace before the first change that it will be told of
+     * @param start the store as it is before the first change notification
      */
     public WatchHub(WatchLimits limits, V2Store start) {
         this.limits = limits;
@@ -38,13 +38,11 @@ public final class WatchHub implements StateListener {
     }
 
     /**
-     * Looks into the history, else takes a place in the line.
+     * Returns a matching event from the history, or else registers a watcher.
      *
-     * @param scope what is watched
-     * @param waitIndex the first index of interest, unsigned; 0 for what comes from now on
-     * @param span one event or all
-     * @param wakeUp called when {@link V2Watcher#next} has something after it had {@link V2Watcher.Next.Nothing}, possibly before
-     *     this method returns and possibly once too often; on the apply thread, so it must only schedule
+     * @param waitIndex the first index of interest, unsigned; 0 for future events only
+     * @param wakeUp called when {@link V2Watcher#next} has a result after returning {@link V2Watcher.Next.Nothing}. May
+     *     be called spuriously or before this method returns. Runs on the apply thread, so it must only schedule work
      */
     WatchRegistration register(WatchScope scope, long waitIndex, V2Watcher.Span span, Runnable wakeUp) {
         synchronized (lock) {
@@ -75,7 +73,7 @@ public final class WatchHub implements StateListener {
         return new StoreError(V2ErrorCode.EVENT_INDEX_CLEARED, Bytes.of(cause), etcdIndex);
     }
 
-    /** How many watchers wait. */
+    /** Returns the number of registered watchers. */
     public int watchers() {
         synchronized (lock) {
             return count;
@@ -110,8 +108,8 @@ public final class WatchHub implements StateListener {
         List<V2Watcher> gone = new ArrayList<>();
         tree.forEachTold(change, watcher -> {
             if (watcher.wantsFrom(event.etcdIndex())) {
-                // A watcher counts as behind if it was so before this entry; in the middle
-                // of it no watcher can read.
+                // A watcher is slow only if its queue was full before this log entry, because it cannot read while the
+                // entry is applied.
                 boolean isFirst = told.add(watcher);
                 int capacity = isFirst ? limits.queuedEvents() : limits.burstEvents();
                 if (watcher.offer(event, capacity)) {

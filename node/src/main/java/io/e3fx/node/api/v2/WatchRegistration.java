@@ -3,27 +3,27 @@ package io.e3fx.node.api.v2;
 import io.e3fx.node.v2.StoreError;
 import io.e3fx.node.v2.V2Event;
 
-/** The result of a request to watch. */
+/** The result of a watch request. */
 sealed interface WatchRegistration {
     /**
-     * The history has the answer already; nothing was registered.
+     * The history already has a matching event, so no watcher was registered.
      *
-     * @param event the first that fits
-     * @param etcdIndex the current index when it was found
+     * @param event the first matching event
+     * @param etcdIndex the current index at the time of the lookup
      */
     record Found(V2Event event, long etcdIndex) implements WatchRegistration {}
 
     /**
-     * A place in the line.
+     * A watcher was registered.
      *
-     * @param watcher gives the events; to be closed at the end
-     * @param etcdIndex the current index when the wait began
+     * @param watcher supplies the events; the caller must close it
+     * @param etcdIndex the current index at registration
      */
     record Waiting(V2Watcher watcher, long etcdIndex) implements WatchRegistration {}
 
-    /** The history no longer goes back so far (error 401). */
+    /** The requested index has been cleared from the history (error 401). */
     record Outdated(StoreError error) implements WatchRegistration {}
 
-    /** The most watchers wait already ({@link WatchLimits#watchers}). */
+    /** The watcher limit has been reached ({@link WatchLimits#watchers}). */
     record Full() implements WatchRegistration {}
 }

@@ -8,7 +8,9 @@ import io.e3fx.node.stats.Metrics;
 import io.e3fx.node.v2.KeyPath;
 import io.e3fx.node.v2.WatchScope;
 
-/** Begins watches: an answer from the history, a wait, or a refusal. Thread-safe. */
+/**
+ * Handles a watch request by responding from the history, registering a watcher or rejecting the request. Thread-safe.
+ */
 final class WatchStarter {
     private final WatchHub hub;
     private final Metrics metrics;
@@ -18,7 +20,7 @@ final class WatchStarter {
         this.metrics = metrics;
     }
 
-    /** Begins one; {@code applied} is the state for the Raft headers, the hub itself says the etcdIndex. */
+    /** Starts a watch. {@code applied} supplies the Raft headers; the etcd index comes from the hub. */
     void start(ServerExchange exchange, KeyPath key, KeyParameters parameters, Applied applied) {
         metrics.watchRequested();
         WatchScope.Depth depth = parameters.isRecursive() ? WatchScope.Depth.RECURSIVE : WatchScope.Depth.NODE;
@@ -34,7 +36,7 @@ final class WatchStarter {
                 V2Headers.nameState(exchange, etcdIndex, applied);
                 exchange.answer(200, ContentType.JSON, KeyJson.event(event).toBuffer());
             }
-            // That one event is all that ever comes (case watch-stream-past).
+            // As in etcd, the stream receives no further events (case watch-stream-past).
             case WatchRegistration.Found(var event, long etcdIndex) -> {
                 V2Headers.nameState(exchange, etcdIndex, applied);
                 answer.begin(ContentType.JSON, new WatchAnswer.OnlyEvent(event));

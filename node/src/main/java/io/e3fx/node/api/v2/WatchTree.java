@@ -16,8 +16,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Watchers by the key that they watch, as a tree of names: the tree finds the watchers of a change on the way down to its
- * key, and for removals below it. Confined to its owner's lock.
+ * Indexes watchers in a tree of key segments. A change affects watchers on the path to its key and, for a removal,
+ * those below it. Guarded by its owner's lock.
  */
 final class WatchTree {
     private final Branch root = new Branch(null, Bytes.EMPTY);
@@ -53,7 +53,7 @@ final class WatchTree {
         branch.watches.add(watcher);
     }
 
-    /** True when the watch was there. */
+    /** Removes the watcher and returns whether it was present. */
     boolean remove(V2Watcher watcher) {
         Branch branch = find(watcher.key());
         if (branch == null || !branch.watches.remove(watcher)) {
@@ -77,7 +77,7 @@ final class WatchTree {
         return branch;
     }
 
-    /** Passes each watch that hears of the change to {@code action}, which must not change this tree. */
+    /** Calls {@code action} for each watcher affected by the change. The action must not modify this tree. */
     void forEachTold(KeyChange.Applied applied, Consumer<V2Watcher> action) {
         V2Event event = applied.event();
         if (event.visibility() == V2Event.Visibility.REFRESH) {
@@ -86,7 +86,7 @@ final class WatchTree {
         KeyPath changed = event.node().key();
         int firstDepthThatSees = 0;
         for (int i = 0; i < changed.depth(); i++) {
-            // Watchers of a hidden name, or of something below it, see it.
+            // A hidden key is visible only to watchers at or below the hidden segment.
             if (KeyPath.isHidden(changed.names().get(i))) {
                 firstDepthThatSees = i + 1;
             }
@@ -103,13 +103,13 @@ final class WatchTree {
         }
         branch.watches.forEach(action);
         if (event.isRemoval()) {
-            // As in etcd, a stream on the removed key hears of it twice (case watch-stream).
+            // As in etcd, a streaming watch on the removed key receives the event twice (case watch-stream).
             branch.watches.forEach(action);
             forEachTakenAway(branch, applied, action);
         }
     }
 
-    /** Passes on the watches below a removed directory, hidden or not, whose key was there. */
+    /** Visits the watchers of keys, including hidden ones, that existed below a removed directory. */
     private static void forEachTakenAway(Branch top, KeyChange.Applied applied, Consumer<V2Watcher> action) {
         Deque<Branch> open = new ArrayDeque<>(top.below.values());
         while (!open.isEmpty()) {
@@ -117,14 +117,14 @@ final class WatchTree {
             branch.below.values().forEach(open::push);
             for (V2Watcher watcher : branch.watches) {
                 if (!applied.tookAway(watcher.key())) {
-                    break; // all of this branch watch the same key
+                    break; // all watchers of a branch have the same key
                 }
                 action.accept(watcher);
             }
         }
     }
 
-    /** All watches, in no order. */
+    /** Returns all watchers, in no particular order. */
     List<V2Watcher> all() {
         List<V2Watcher> all = new ArrayList<>();
         Deque<Branch> open = new ArrayDeque<>();

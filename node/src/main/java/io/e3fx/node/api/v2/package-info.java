@@ -1,6 +1,7 @@
 /**
- * etcd's v2 API over HTTP: keys and their watchers, members, users and roles, statistics. Each part has an endpoint that parses,
- * authorizes, proposes or reads, and renders; {@link io.e3fx.node.api.v2.V2Api} says which serves a path.
+ * etcd's v2 HTTP API: keys, watches, members, users, roles and statistics. Each area has an endpoint that parses and
+ * authorizes a request, proposes or reads, and renders the response. {@link io.e3fx.node.api.v2.V2Api} routes paths to
+ * the endpoints.
  */
 @NullMarked
 package io.e3fx.node.api.v2;

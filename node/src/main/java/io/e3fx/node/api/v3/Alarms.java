@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** The method Alarm of etcd's service Maintenance. */
+/** The Alarm method of etcd's Maintenance service. */
 final class Alarms {
     private final ServiceContext context;
 
@@ -25,7 +25,7 @@ final class Alarms {
         this.context = context;
     }
 
-    /** As {@code Status} tells it; the blank at the end is etcd's. */
+    /** Formats an alarm for the {@code Status} response, including etcd's trailing space. */
     static String text(Alarm alarm) {
         return "memberID:" + Long.toUnsignedString(alarm.member()) + " alarm:" + alarm.kind() + " ";
     }
@@ -60,7 +60,7 @@ final class Alarms {
     private void change(
             Call call, AlarmRequest request, Optional<Alarm.Kind> kind, Responder<AlarmResponse> responder) {
         if (kind.isEmpty()) {
-            // Without a kind nothing is armed or disarmed, and etcd lists no alarm then.
+            // As in etcd, a request without an alarm type changes nothing and returns no alarms.
             list(call, responder, _ -> false);
             return;
         }

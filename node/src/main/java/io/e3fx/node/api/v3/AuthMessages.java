@@ -7,14 +7,14 @@ import io.e3fx.node.v3.V3Role;
 import java.util.List;
 import java.util.Optional;
 
-/** Permissions as messages and back. */
+/** Converts permissions to and from protobuf messages. */
 final class AuthMessages {
-    /** The permission that etcd reports for the role root. */
+    /** The permission that etcd reports for the root role. */
     private static final V3Permission OF_ROOT = new V3Permission(V3Permission.Type.READWRITE, KeyRange.ALL);
 
     private AuthMessages() {}
 
-    /** The permission to be granted; empty when etcd does not know such a one. */
+    /** Returns the permission to grant; empty if it is missing or has an unknown type. */
     static Optional<V3Permission> permission(AuthRoleGrantPermissionRequest request) {
         io.e3fx.messages.Permission message = request.getPerm();
         KeyRange keys = KvMessages.keys(message.getKey(), message.getRangeEnd());

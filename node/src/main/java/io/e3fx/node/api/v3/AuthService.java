@@ -46,7 +46,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** etcd's service Auth: users, roles, the switch and tokens. */
+/** etcd's Auth service: users, roles, tokens, and enabling or disabling auth. */
 final class AuthService {
     private static final String SERVICE = "/etcdserverpb.Auth/";
 

@@ -6,11 +6,11 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * How users log in.
+ * Authentication settings.
  *
- * @param simpleTokenTtl the time after its last use at which a simple token expires
- * @param bcryptCost of new passwords
- * @param jwt issues and checks the tokens; empty for simple tokens
+ * @param simpleTokenTtl how long a simple token stays valid after its last use
+ * @param bcryptCost the cost for hashing new passwords
+ * @param jwt issues and verifies tokens; empty for simple tokens
  */
 public record AuthSettings(Duration simpleTokenTtl, int bcryptCost, Optional<JsonWebTokens> jwt) {
     /** etcd's defaults. */

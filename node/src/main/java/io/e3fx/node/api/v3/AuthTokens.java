@@ -11,17 +11,17 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The tokens that stand for users, as the log tells them to each member. They are valid for some time after their last use at this
- * member, and as long as the user has the password that they were given for. Thread-safe.
+ * The simple tokens, which the Raft log replicates to every member. A token expires a fixed time after its last use on
+ * this member, or when its user's password changes. Thread-safe.
  *
- * <p>As etcd's simple tokens they end with a place in the log: a member that has not come so far can't know them yet.
+ * <p>As in etcd, a token ends with a Raft index, so a member can detect that it has not applied the login yet.
  */
 final class AuthTokens {
 
-    /** The most tokens; beyond that the one that was used least recently goes. */
+    /** Beyond this number, the least recently used token is evicted. */
     private static final int MOST = 10_000;
 
-    /** The logins by the part of their token before the dot, the least recently used first; guarded by this. */
+    /** The logins, keyed by the part of the token before the dot, least recently used first; guarded by this. */
     private final Map<String, Login> logins = new LinkedHashMap<>(16, 0.75f, true) {
         private static final long serialVersionUID = 1L;
 
@@ -31,15 +31,15 @@ final class AuthTokens {
         }
     };
 
-    /** All tokens up to this place in the log are here. */
+    /** All logins up to this Raft index have been added. */
     private volatile long raftIndex;
 
-    /** The token that the client gets, for a token of the log. */
+    /** Formats a token for the client by appending its Raft index. */
     static String text(String token, long raftIndex) {
         return token + "." + raftIndex;
     }
 
-    /** Takes in what the log says up to {@code newRaftIndex}. */
+    /** Adds the logins applied up to {@code newRaftIndex}. */
     void add(Iterable<Login> news, long newRaftIndex) {
         for (Login login : news) {
             synchronized (this) {
@@ -49,17 +49,17 @@ final class AuthTokens {
         raftIndex = newRaftIndex;
     }
 
-    /** True for a token from a later place in the log than this member has come to. */
+    /** Returns whether the token was issued at a Raft index that this member has not applied yet. */
     boolean isAhead(String text) {
         int dot = text.indexOf('.');
         try {
             return dot >= 0 && Long.parseLong(text, dot + 1, text.length(), 10) > raftIndex;
         } catch (NumberFormatException e) {
-            return false; // no token of ours
+            return false; // not a simple token
         }
     }
 
-    /** The user of a token, which is valid for the whole time again from now on. */
+    /** Returns the user of a valid token and resets the token's TTL. */
     synchronized Optional<V3User> user(String text, AuthStore auth, Instant now, Duration ttl) {
         String token = text.substring(0, Math.max(0, text.indexOf('.')));
         Login login = logins.get(token);
@@ -71,7 +71,7 @@ final class AuthTokens {
         return auth.user(login.command().user()).filter(user -> user.password().equals(password));
     }
 
-    /** Forgets all tokens, as etcd does once authentication is disabled. */
+    /** Invalidates all tokens, as etcd does when auth is disabled. */
     synchronized void clear() {
         logins.clear();
     }

@@ -8,11 +8,8 @@ import java.time.InstantSource;
 import java.util.Optional;
 
 /**
- * Identifies the caller by a token, or else by the client's certificate; not while authentication is disabled. Thread-safe.
- *
- * @param tokens the valid tokens
- * @param clock tells how old they are
- * @param settings which kind of token counts
+ * Identifies the caller by token, or else by client certificate. Callers are anonymous while auth is disabled.
+ * Thread-safe.
  */
 record Callers(AuthTokens tokens, InstantSource clock, AuthSettings settings) {
     /** The caller; empty when the token is invalid. */
@@ -39,7 +36,7 @@ record Callers(AuthTokens tokens, InstantSource clock, AuthSettings settings) {
                 .map(user -> new Caller.User(user.name(), auth.revision()));
     }
 
-    /** Whether this member cannot know the caller yet, because the token is newer than what it has applied. */
+    /** Returns whether the token is newer than this member's applied state, so that it cannot be validated yet. */
     boolean isAhead(Call call, AuthStore auth) {
         if (!auth.isEnabled()) {
             return false;
@@ -52,7 +49,7 @@ record Callers(AuthTokens tokens, InstantSource clock, AuthSettings settings) {
                         .isPresent();
     }
 
-    /** Clients send it by either name, as in etcd. */
+    /** Returns the call's token. As in etcd, either metadata key is accepted. */
     static Optional<String> token(Call call) {
         return call.metadata("token").or(() -> call.metadata("authorization"));
     }

@@ -29,7 +29,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** etcd's service Cluster: the members. An added member gets its vote when it has caught up, and counts for no quorum before. */
+/**
+ * etcd's Cluster service, which manages membership. An added member does not vote or count toward the quorum until it
+ * has caught up.
+ */
 final class ClusterService {
     private static final String SERVICE = "/etcdserverpb.Cluster/";
     private static final CallStatus BAD_URLS =
@@ -187,14 +190,14 @@ final class ClusterService {
         return new CallStatus(StatusCode.FAILED_PRECONDITION, "etcdserver: " + why);
     }
 
-    /** The URLs; empty when there is none, or one that cannot be a member's. */
+    /** Parses member URLs. Returns empty if there are none or any is invalid. */
     private static Optional<List<MemberUrl>> urls(List<String> texts) {
         boolean areGood = !texts.isEmpty()
                 && texts.stream().allMatch(text -> MemberUrl.problem(text).isEmpty());
         return areGood ? Optional.of(texts.stream().map(MemberUrl::new).toList()) : Optional.empty();
     }
 
-    /** A header without a revision, as etcd's. */
+    /** Creates a header without a revision, as etcd does. */
     private ResponseHeader header(Applied applied) {
         return context.header(applied, 0);
     }

@@ -22,7 +22,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** etcd's service Election: the leader is the first key of a {@link LockQueue}, and its value what it proclaims. */
+/** etcd's Election service. The first key in a {@link LockQueue} is the leader and holds the proclaimed value. */
 final class ElectionService {
     private static final String SERVICE = "/v3electionpb.Election/";
     private static final CallStatus NO_LEADER_GIVEN = LockSteps.error("\"leader\" field must be provided");
@@ -118,7 +118,7 @@ final class ElectionService {
         });
     }
 
-    /** Resigns. A caller that does not lead has nothing to resign from, which is no error (case election-resign-nothing). */
+    /** Resigning without being the leader is not an error (case election-resign-nothing). */
     private void resign(Call call, ResignRequest message, Responder<ResignResponse> responder) {
         if (!message.hasLeader()) {
             responder.refuse(NO_LEADER_GIVEN);

@@ -14,39 +14,45 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the events of watchers from the store. Many clients often watch the same keys; they are told one after the other, so
- * what was read last is kept for the next. Thread-safe.
+ * Reads watch events from the store. Caches the last result, because many clients often watch the same keys and are
+ * notified in sequence. Thread-safe.
  */
 final class EventReader {
-    /** How many revisions one answer may hold, as in etcd, when the watcher is further behind or begins in the past. */
+    /** The maximum revisions per response for a watcher that is catching up, as in etcd. */
     static final int MAX_REVISIONS = 1000;
 
-    /** Nothing is added to an answer of that size: with one more request it is as long as many clients take, 4 MiB. */
+    /**
+     * A response stops growing at this size, so that one more maximum-size write still fits in the 4 MiB that many
+     * clients accept.
+     */
     private static final int MAX_BYTES = 5 << 19;
 
-    /** Nothing is added to a response with this many events: small events take far more heap than bytes on the wire. */
+    /**
+     * A response stops growing at this many events, because small events take far more space on the heap than on the
+     * wire.
+     */
     static final int MAX_EVENTS = 4096;
 
-    /** Larger events are mostly their values, which encoding only copies. */
+    /** Larger events are not pre-encoded: they consist mostly of values, which encoding merely copies. */
     private static final int MAX_ENCODED_BYTES = 4096;
 
     private volatile @Nullable Read last;
 
     /**
-     * What a watcher wants to know.
+     * A watcher's query for events.
      *
-     * @param from the first revision, not a compacted one
-     * @param revision the current one
-     * @param catchesUp whether the answer may hold several revisions
+     * @param from the first revision; must not be compacted
+     * @param revision the current revision
+     * @param catchesUp whether the response may contain several revisions
      */
     record Question(
             KeyRange keys, List<FilterType> filters, boolean withPrevKv, long from, long revision, boolean catchesUp) {}
 
     /**
-     * What it gets.
+     * The result of a query.
      *
-     * @param newest the last revision that is told
-     * @param next the first one behind it that changed the keys; the one behind the current revision if none did
+     * @param newest the last revision included
+     * @param next the next revision that changed the keys, or the current revision plus one if there is none
      * @param encoded the events as a serialized response, if they are small and several watchers read them
      */
     record Read(
@@ -75,7 +81,7 @@ final class EventReader {
             return known;
         }
         Read read = readAnew(keyspace, question);
-        // What one revision changed can be any size, and would stay in memory after its compaction.
+        // Do not cache large results: a revision can be of any size, and would stay in memory after compaction.
         last = read.events() instanceof LazyList || bytes(read.events()) >= MAX_BYTES ? null : read;
         return read;
     }
@@ -98,7 +104,7 @@ final class EventReader {
                                 && events.size() < MAX_EVENTS))) {
             List<Event> found = events(keyspace, at, question);
             if (found instanceof LazyList) {
-                // A revision with many events is a response of its own.
+                // A revision with many events gets its own response.
                 return events.isEmpty()
                         ? new Read(question, found, at, keyspace.nextChange(at + 1, question.keys()))
                         : new Read(question, List.copyOf(events), newest, at);

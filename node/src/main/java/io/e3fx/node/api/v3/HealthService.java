@@ -11,7 +11,7 @@ import io.e3fx.node.api.http.Rpc;
 import io.e3fx.node.api.http.StatusCode;
 import java.util.List;
 
-/** gRPC's service Health. As etcd's it knows the server as a whole, which serves as soon as it answers. */
+/** gRPC's Health service. As in etcd, it covers only the server as a whole and always reports SERVING. */
 final class HealthService {
     private static final String SERVICE = "/grpc.health.v1.Health/";
 
@@ -49,7 +49,7 @@ final class HealthService {
         return HealthCheckResponse.newBuilder().setStatus(status).build();
     }
 
-    /** Tells the status, which does not change while the server runs. */
+    /** Sends the status once, since it never changes while the server runs. */
     private static final class Watch implements AnswerStream<HealthCheckResponse> {
         private final ServingStatus status;
         private boolean isTold;

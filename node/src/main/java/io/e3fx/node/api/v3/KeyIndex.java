@@ -7,23 +7,23 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * Finds the readers of a key without a look at the others. All keys of a range begin alike, so the ranges stand by that
- * beginning, and a key is looked up once for each length of a beginning. Not thread-safe.
+ * Finds the readers whose range contains a key without scanning all readers. Each range is indexed by the common prefix
+ * of its keys, and a key is looked up once per prefix length in use. Not thread-safe.
  *
- * @param <T> the readers
+ * @param <T> the reader type
  */
 final class KeyIndex<T> {
-    /** Longer beginnings are cut, so that long keys cost no more than others. */
+    /** Longer prefixes are truncated, to bound the cost of long keys. */
     private static final int MAX_BEGINNING_BYTES = 128;
 
     private final Map<ByteString, Map<T, KeyRange>> byBeginning = new HashMap<>();
 
-    /** How many beginnings there are of each length. */
+    /** The number of prefixes of each length. */
     private final int[] beginnings = new int[MAX_BEGINNING_BYTES + 1];
 
     private int size;
 
-    /** Adds a reader that is not there yet. */
+    /** Adds a reader, which must not be present yet. */
     void add(KeyRange keys, T reader) {
         size++;
         ByteString beginning = beginning(keys);
@@ -35,7 +35,7 @@ final class KeyIndex<T> {
                 .put(reader, keys);
     }
 
-    /** Takes back {@link #add}; a missing reader is no error. */
+    /** Removes a reader if it is present. */
     void remove(KeyRange keys, T reader) {
         byBeginning.computeIfPresent(beginning(keys), (beginning, readers) -> {
             size -= readers.remove(reader) == null ? 0 : 1;
@@ -51,7 +51,7 @@ final class KeyIndex<T> {
         return size;
     }
 
-    /** Passes on all readers of {@code key}. */
+    /** Visits each reader whose range contains {@code key}. */
     void forEach(ByteString key, Consumer<? super T> consumer) {
         int longest = Math.min(key.length(), MAX_BEGINNING_BYTES);
         for (int length = 0; length <= longest; length++) {
@@ -65,7 +65,7 @@ final class KeyIndex<T> {
         }
     }
 
-    /** Passes on all readers. */
+    /** Visits all readers. */
     void forEach(Consumer<? super T> consumer) {
         byBeginning.values().forEach(readers -> readers.keySet().forEach(consumer));
     }

@@ -30,7 +30,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** The messages about keys as requests to the store, and what it says as messages. */
+/** Converts KV protobuf messages to store requests, and store responses to messages. */
 final class KvMessages {
     private KvMessages() {}
 
@@ -66,7 +66,7 @@ final class KvMessages {
                 keys(message.getKey(), message.getRangeEnd()), message.getPrevKv() ? Set.of(Option.PREV_KV) : Set.of());
     }
 
-    /** Whether each operation is one, nested ones too. */
+    /** Returns whether every operation, including nested ones, has its request set. */
     static boolean isComplete(TxnRequest message) {
         return Stream.of(message.getSuccessList(), message.getFailureList())
                 .flatMap(List::stream)
@@ -77,7 +77,7 @@ final class KvMessages {
                 });
     }
 
-    /** The transaction in a complete message. */
+    /** Converts a transaction. Every operation must have its request set. */
     static V3Request.Txn txn(TxnRequest message) {
         return new V3Request.Txn(
                 message.getCompareList().stream().map(KvMessages::compare).toList(),
@@ -107,7 +107,7 @@ final class KvMessages {
             case NOT_EQUAL -> Compare.Result.NOT_EQUAL;
             case UNRECOGNIZED -> Compare.Result.UNKNOWN;
         };
-        // A number for another target is none: getters give 0 then.
+        // If the operand was set for a different target, the getter returns 0.
         Compare.Target target = switch (message.getTarget()) {
             case VERSION -> new Compare.Version(message.getVersion());
             case CREATE -> new Compare.Create(message.getCreateRevision());
@@ -213,7 +213,9 @@ final class KvMessages {
         };
     }
 
-    /** The header of an operation in a transaction has the revision alone, that of a nested transaction nothing. */
+    /**
+     * Converts one result of a transaction. Its header has only the revision; a nested transaction has an empty header.
+     */
     private static Message part(V3Response response) {
         ResponseHeader header =
                 ResponseHeader.newBuilder().setRevision(response.revision()).build();

@@ -26,7 +26,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/** etcd's service KV: reading and writing keys, transactions, compaction. */
+/** etcd's KV service: reads, writes, transactions and compaction. */
 final class KvService {
     private static final String SERVICE = "/etcdserverpb.KV/";
     private static final CallStatus TOO_LARGE =
@@ -71,7 +71,7 @@ final class KvService {
         }
     }
 
-    /** Otherwise that is answered. */
+    /** Validates the request. If it is invalid, rejects the call and returns false. */
     private boolean isWellFormed(V3Request<?> request, Responder<?> responder) {
         if (request.bytes() > limits.requestBytes()) {
             responder.refuse(TOO_LARGE);
@@ -113,7 +113,7 @@ final class KvService {
         if (!ops.stream().allMatch(RequestOp::hasRequestRange)) {
             propose(call, request, responder, KvMessages::txn);
         } else if (isWellFormed(request, responder)) {
-            // A transaction that only compares has not asked for a stale result.
+            // A transaction with only comparisons is linearizable, since no operation opted out.
             boolean isSerializable = !ops.isEmpty()
                     && ops.stream().allMatch(op -> op.getRequestRange().getSerializable());
             readOnlyTxn(call, request, consistency(isSerializable), responder);

@@ -16,7 +16,7 @@ record LearnerRestriction(ServedMember member) {
     private static final CallStatus UNSUPPORTED =
             new CallStatus(StatusCode.UNAVAILABLE, "etcdserver: rpc not supported for learner");
 
-    /** The same method, restricted while this member is a learner. */
+    /** Wraps a method so that it is restricted while this member is a learner. */
     <Q extends Message, R extends Message> Rpc<Q, R> enforcedOn(Rpc<Q, R> method) {
         Rpc<Q, R> checked = Rpc.serverStreaming(method.path(), List.of(), method.emptyRequest(), (call, request) -> {
             if (!isSupported(request)) {

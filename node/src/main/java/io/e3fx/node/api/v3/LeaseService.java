@@ -28,11 +28,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 
-/** etcd's service Lease. */
+/** etcd's Lease service. */
 final class LeaseService {
     private static final String SERVICE = "/etcdserverpb.Lease/";
 
-    /** The time that etcd reports for a lease that does not exist. */
+    /** The TTL that etcd reports for a lease that does not exist. */
     private static final long NO_LEASE = -1;
 
     private final ServiceContext context;
@@ -89,7 +89,7 @@ final class LeaseService {
                         .build());
     }
 
-    /** A lease ID that no other member picks by chance. */
+    /** Returns a random lease ID; the chance of a collision is negligible. */
     static long newId() {
         return ThreadLocalRandom.current().nextLong(1, Long.MAX_VALUE);
     }
@@ -108,7 +108,7 @@ final class LeaseService {
                 responder,
                 () -> times.left(message.getID()),
                 left ->
-                        // This member may know less than the leader that has answered.
+                        // This member may lag behind the leader that supplied the TTL.
                         context.read(
                                 call,
                                 ServiceContext.Consistency.LINEARIZABLE,
@@ -137,7 +137,7 @@ final class LeaseService {
                 : answer.addAllKeys(keys).build();
     }
 
-    /** Lists the leases, without a quorum, too, as in etcd. */
+    /** Lists the leases. As in etcd, this needs no quorum. */
     private void leases(Call call, LeaseLeasesRequest message, Responder<Message> responder) {
         context.read(
                 call,

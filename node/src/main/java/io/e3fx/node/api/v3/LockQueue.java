@@ -15,19 +15,19 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The line for a lock or for the lead of an election. Each lease in it has a key {@code NAME/LEASE}, and the oldest key has
- * the lock. Clients that do the same by themselves stand in the same line.
+ * The wait queue of a lock or election. Each participating lease has a key {@code NAME/LEASE}, and the oldest key holds
+ * the lock. Client-side implementations of the same protocol share the queue.
  *
- * @param name of the lock or election
+ * @param name the name of the lock or election
  */
 record LockQueue(ByteString name) {
     private static final Comparator<KeyValue> BY_AGE = Comparator.comparingLong(KeyValue::createRevision);
 
-    /** Puts the key of a lease at the end of the line, or gives it a new value where it is. */
+    /** Builds a transaction that enqueues the lease's key, or updates its value if it is already queued. */
     V3Request.Txn join(long lease, ByteString value) {
         io.e3fx.node.v3.ByteString key = key(lease);
         V3Request.Put put = new V3Request.Put(key, KvMessages.bytes(value), lease, Set.of());
-        // As in etcd, a caller that may not see the line does not wait in it.
+        // As in etcd, joining the queue requires permission to read it.
         V3Request.Range count = get(keys(), Option.COUNT_ONLY);
         Compare hasValue =
                 new Compare(KeyRange.of(key), Compare.Result.EQUAL, new Compare.Value(KvMessages.bytes(value)));
@@ -37,7 +37,7 @@ record LockQueue(ByteString name) {
                 List.of(get(KeyRange.of(key)), new V3Request.Txn(List.of(hasValue), List.of(), List.of(put)), count));
     }
 
-    /** Does something with a key if it still is the one with this create revision. */
+    /** Builds a transaction that runs {@code op} only if the key still has this create revision. */
     static V3Request.Txn whileThere(io.e3fx.node.v3.ByteString key, long createRevision, V3Request.Op<?> op) {
         return new V3Request.Txn(List.of(created(key, createRevision)), List.of(op), List.of());
     }
@@ -54,19 +54,19 @@ record LockQueue(ByteString name) {
         return KvMessages.bytes(below(Long.toString(lease, 16)));
     }
 
-    /** The key that has the lock. */
+    /** Returns the key that holds the lock. */
     Optional<KeyValue> first(V3Store store) {
         return keys(store).stream().min(BY_AGE);
     }
 
-    /** The key right before the one with that create revision. */
+    /** Returns the predecessor of the key with this create revision. */
     Optional<KeyValue> before(V3Store store, long createRevision) {
         return keys(store).stream()
                 .filter(other -> other.createRevision() < createRevision)
                 .max(BY_AGE);
     }
 
-    /** Whether the key with that create revision is still there. */
+    /** Returns whether the key still exists with this create revision. */
     static boolean isThere(V3Store store, io.e3fx.node.v3.ByteString key, long createRevision) {
         return store.keyspace()
                 .get(key)
@@ -78,9 +78,9 @@ record LockQueue(ByteString name) {
         return store.keyspace().range(keys());
     }
 
-    /** The keys of the whole line. */
+    /** Returns the key range of the queue. */
     KeyRange keys() {
-        // The character behind the slash.
+        // '0' is the character after '/'.
         return KvMessages.keys(below(""), name.concat(ByteString.copyFromUtf8("0")));
     }
 

@@ -12,7 +12,7 @@ import io.e3fx.node.v3.V3Request;
 import java.util.List;
 import java.util.Set;
 
-/** etcd's service Lock: a lock is the first key of a {@link LockQueue}. */
+/** etcd's Lock service. The first key in a {@link LockQueue} holds the lock. */
 final class LockService {
     private final LockWait.Waiting waiting;
 
@@ -42,7 +42,7 @@ final class LockService {
                         this::unlock));
     }
 
-    /** Deletes the key, whoever calls, and whatever the key is. */
+    /** Deletes the key without checking that it is a lock or that the caller holds it. */
     private void unlock(Call call, UnlockRequest message, Responder<UnlockResponse> responder) {
         KeyRange key = KeyRange.of(KvMessages.bytes(message.getKey()));
         waiting.steps()

@@ -17,18 +17,18 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
- * The steps of the services Lock and Election, one after the other. Any error ends the call with status 2, as in etcd, where
- * these services are clients of the others (case lock-unknown-lease).
+ * Runs the store operations of the Lock and Election services. Any error ends the call with status UNKNOWN, as in etcd,
+ * where these services are clients of the others (case lock-unknown-lease).
  */
 record LockSteps(ServiceContext context) {
-    /** The most operations in their transactions. */
+    /** The maximum number of operations in a lock or election transaction. */
     private static final int MAX_TXN_OPS = 4;
 
     static CallStatus error(String message) {
         return new CallStatus(StatusCode.UNKNOWN, message);
     }
 
-    /** Has the cluster do something, and goes on with what came of it, maybe on the apply thread. */
+    /** Proposes a request and passes the result to {@code next}, possibly on the apply thread. */
     <R extends V3Response> void propose(
             Call call, V3Request<R> request, Consumer<CallStatus> refused, BiConsumer<? super R, ResponseHeader> next) {
         Responder<Runnable> step = new Step(refused);
@@ -39,14 +39,14 @@ record LockSteps(ServiceContext context) {
                                 call, request, step, (response, header) -> () -> next.accept(response, header)));
     }
 
-    /** Takes back the work for a client that has gone. This is the member's own affair, and no client hears of the result. */
+    /** Proposes a cleanup after a client has disconnected. The member acts on its own behalf and ignores the result. */
     void undo(V3Request<?> request) {
         ServedMember member = context.member();
         var _ = member.consensus()
                 .propose(new Command.OfV3<>(request, member.clock().instant()));
     }
 
-    /** Reads a state that has all that was answered before, if the caller may read the line. */
+    /** Performs a linearizable read, if the caller has permission to read the queue. */
     void read(Call call, LockQueue queue, Consumer<CallStatus> refused, Consumer<Applied> next) {
         context.read(
                 call,

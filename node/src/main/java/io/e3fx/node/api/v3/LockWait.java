@@ -17,13 +17,13 @@ import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A call that waits in a line until its key is the first. It holds no thread meanwhile. As in etcd, waiting does not renew
- * the lease: the call fails when the lease expires. When the client disconnects before, the key is deleted.
+ * A call that waits, without holding a thread, until its key is first in the queue. As in etcd, waiting does not renew
+ * the lease, and the call fails if the lease expires. The key is deleted if the client disconnects while waiting.
  *
- * @param <M> the answer
+ * @param <M> the response type
  */
 final class LockWait<M> implements AnswerStream<M> {
-    /** The time of the lease that is made for a client without one. */
+    /** The TTL of the lease granted to a client that supplies none. */
     private static final long OWN_TTL_SECONDS = 60;
 
     private final Waiting waiting;
@@ -37,27 +37,24 @@ final class LockWait<M> implements AnswerStream<M> {
     private boolean isAnswered;
 
     /**
-     * The parts that waiting calls share.
+     * The dependencies that waiting calls share.
      *
-     * @param steps to the store
-     * @param feed wakes them
+     * @param steps runs store operations
+     * @param feed wakes the calls when the store changes
      */
     record Waiting(LockSteps steps, StoreFeed feed) {}
 
     /**
-     * A place in the line.
+     * An entry in the queue.
      *
-     * @param lease whose it is
-     * @param key the key there
-     * @param createRevision of the key
-     * @param joined the header of when the key was put
+     * @param joined the response header of the transaction that put the key
      */
     record Place(long lease, io.e3fx.node.v3.ByteString key, long createRevision, ResponseHeader joined) {}
 
     /**
-     * Takes no place before {@link #join}.
+     * Creates the wait; {@link #join} enters the queue.
      *
-     * @param answer made once the place is the first, with the header of that moment
+     * @param answer builds the response from the current header once the key is first
      */
     LockWait(Waiting waiting, LockQueue queue, Call call, BiFunction<Place, ResponseHeader, M> answer) {
         this.waiting = waiting;
@@ -67,9 +64,9 @@ final class LockWait<M> implements AnswerStream<M> {
     }
 
     /**
-     * Puts the key.
+     * Enters the queue by putting the key.
      *
-     * @param lease 0 for a new one of this call
+     * @param lease 0 to grant a new lease for this call
      */
     LockWait<M> join(long lease, ByteString value) {
         waiting.feed().join(call);
@@ -150,7 +147,7 @@ final class LockWait<M> implements AnswerStream<M> {
         }
     }
 
-    /** If it fails, the lease's end does the same. */
+    /** Deletes the key. If that fails, the key is still deleted when its lease expires. */
     private void leave() {
         Place mine = place;
         if (mine != null) {

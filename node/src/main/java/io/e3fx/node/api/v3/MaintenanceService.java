@@ -33,11 +33,11 @@ import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import java.util.regex.Pattern;
 
-/** etcd's service Maintenance: what the member that is asked says of itself, and does for itself. Alarms are in {@link Alarms}. */
+/** etcd's Maintenance service, which reports on and operates on the receiving member. Alarms are in {@link Alarms}. */
 final class MaintenanceService {
     static final String SERVICE = "/etcdserverpb.Maintenance/";
 
-    /** An empty store takes some memory, too; clients divide by the size. */
+    /** The reported size of an empty store. Not zero, because clients divide by the size. */
     private static final long EMPTY_STORE_BYTES = 1024;
 
     private static final Pattern VERSION = Pattern.compile("[0-9]+\\.[0-9]+(\\.[0-9]+)?");
@@ -120,7 +120,10 @@ final class MaintenanceService {
                 });
     }
 
-    /** Answers when the space of compacted versions is free. etcd needs this call for that, this store does not. */
+    /**
+     * Responds once the memory of compacted versions has been freed. Unlike etcd, this store also frees it without this
+     * call.
+     */
     private void defragment(Call call, Responder<DefragmentResponse> responder) {
         asClusterRoot(
                 call, responder, () -> context.afterSweep(responder).send(DefragmentResponse.getDefaultInstance()));
@@ -172,7 +175,10 @@ final class MaintenanceService {
         });
     }
 
-    /** Continues for a caller with the role root; others hear so in words that etcd has only here (case auth-root-only). */
+    /**
+     * Runs {@code reader} if the caller has the root role. Rejects other callers with the error text that etcd uses
+     * only for this service (case auth-root-only).
+     */
     private void readAsRoot(Call call, Responder<?> responder, Consumer<Applied> reader) {
         ServiceContext.whenDone(
                 responder,
@@ -193,7 +199,7 @@ final class MaintenanceService {
                 : new CallStatus(StatusCode.UNKNOWN, refusal.message().replace("etcdserver: ", "auth: "));
     }
 
-    /** Off the thread that others need: it takes long. */
+    /** Hashes on a separate thread, because hashing is slow and would block a shared thread. */
     private static <M> void answerHash(
             Applied applied, long atRevision, Responder<M> responder, IntFunction<M> answer) {
         Thread.startVirtualThread(() ->

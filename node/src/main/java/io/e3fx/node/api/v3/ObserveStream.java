@@ -11,8 +11,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A stream of the leaders of an election: each leader that is still there when the client takes the next answer, and all that
- * it proclaims from then on.
+ * Streams the leaders of an election and every value that they proclaim after first being reported. A leader that is
+ * gone before the client is ready for the next response is skipped.
  */
 final class ObserveStream implements AnswerStream<LeaderResponse> {
     private final LockWait.Waiting waiting;

@@ -28,11 +28,11 @@ import java.util.Base64;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** Hashes and checks passwords. That takes long, so it happens on threads of its own. Thread-safe. */
+/** Hashes and verifies passwords, on dedicated threads because bcrypt is slow. Thread-safe. */
 final class PasswordHashing {
     private static final String LETTERS = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz";
 
-    /** The length of a token, as in etcd: too long to be guessed. */
+    /** The token length, as in etcd; long enough to be unguessable. */
     private static final int TOKEN_LETTERS = 16;
 
     private static final CallStatus VERIFY_ONLY =
@@ -45,7 +45,7 @@ final class PasswordHashing {
         this.context = context;
     }
 
-    /** Gives a token for a name and a password. It ignores the user that the call itself names. */
+    /** Issues a token for a name and password. Ignores any credentials attached to the call itself. */
     void authenticate(Call call, AuthenticateRequest request, Responder<AuthenticateResponse> responder) {
         context.whenReady(responder, context.member().consensus()::readBarrier, applied -> {
             AuthStore auth = applied.state().v3Auth();
@@ -65,9 +65,9 @@ final class PasswordHashing {
     }
 
     /**
-     * Lets a v3 client present a v2 root user. The token is the user's Basic credentials, as a v2 client sends them with each
-     * request, so every member can check it without a log entry. Anyone else gets the error after which clients continue without a
-     * token.
+     * Lets a v3 client authenticate as a v2 root user. The token is the user's Basic credentials, which a v2 client
+     * would send with each request, so any member can verify it without a log entry. All other users get the error that
+     * makes clients continue without a token.
      */
     private void loginV2Root(AuthenticateRequest request, Applied applied, Responder<AuthenticateResponse> responder) {
         byte[] pair = (request.getName() + ":" + request.getPassword()).getBytes(UTF_8);
@@ -106,7 +106,7 @@ final class PasswordHashing {
                 });
     }
 
-    /** The token names the auth revision at which the password was read, so any later change outdates it. */
+    /** The token records the auth revision at which the password was read, so any later auth change invalidates it. */
     private void issue(JsonWebTokens jwt, String user, Applied applied, Responder<AuthenticateResponse> responder) {
         var claims = new JsonWebTokens.Claims(user, applied.state().v3Auth().revision());
         jwt.issue(claims, context.callers().clock().instant())
@@ -140,7 +140,6 @@ final class PasswordHashing {
         return token.toString();
     }
 
-    /** Makes a user. */
     void addUser(Call call, AuthUserAddRequest request, Responder<AuthUserAddResponse> responder) {
         Consumer<Optional<V3PasswordHash>> add = password -> context.change(
                 call,
@@ -154,7 +153,6 @@ final class PasswordHashing {
         }
     }
 
-    /** Gives a user another password. */
     void changePassword(
             Call call, AuthUserChangePasswordRequest request, Responder<AuthUserChangePasswordResponse> responder) {
         hash(
@@ -170,7 +168,7 @@ final class PasswordHashing {
                                 .build()));
     }
 
-    /** Hashes a password, but only for a caller who may use the hash. */
+    /** Hashes a password after checking that the caller is root. */
     private void hash(Call call, String password, Responder<?> responder, Consumer<V3PasswordHash> next) {
         context.readAsClusterRoot(
                 call,

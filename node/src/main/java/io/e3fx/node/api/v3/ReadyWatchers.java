@@ -6,7 +6,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
-/** The watchers of one stream that have something to read. Each waits for its turn and then reads from the store. Thread-safe. */
+/** The queue of a stream's watchers that have events to read from the store. Thread-safe. */
 final class ReadyWatchers {
     private final Call call;
     private final Queue<Watcher> watchers = new ConcurrentLinkedQueue<>();
@@ -20,7 +20,7 @@ final class ReadyWatchers {
         watchers.add(watcher);
     }
 
-    /** The next one, which leaves the line; null when there is none. */
+    /** Removes and returns the next watcher, or null if the queue is empty. */
     @Nullable
     Watcher poll() {
         return watchers.poll();
@@ -30,14 +30,14 @@ final class ReadyWatchers {
         return watchers.size();
     }
 
-    /** Has the stream look at the line, once for all watchers that come before it does. */
+    /** Wakes the stream. Calls made before the stream runs are coalesced into one wake-up. */
     void wakeUp() {
         if (!isWoken.getAndSet(true)) {
             call.wakeUp();
         }
     }
 
-    /** The stream looks at the line from now on. */
+    /** Called by the stream before it polls the queue, so that the next wake-up is delivered. */
     void awake() {
         isWoken.set(false);
     }

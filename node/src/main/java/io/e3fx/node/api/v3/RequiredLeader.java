@@ -16,37 +16,37 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Rejects the calls and ends the streams of clients that require a leader, by the metadata {@code hasleader}, when this member
- * knows none, so that they can try another member. Thread-safe.
+ * Enforces the {@code hasleader} metadata. When this member has no leader, calls with that metadata are rejected and
+ * their streams are ended, so that the client can try another member. Thread-safe.
  */
 final class RequiredLeader {
     private static final CallStatus NO_LEADER = new CallStatus(StatusCode.UNAVAILABLE, "etcdserver: no leader");
 
-    /** How many looks in a row must find no leader, as in etcd. */
+    /** The number of consecutive checks without a leader after which streams are ended, as in etcd. */
     private static final int LOOKS = 3;
 
     private final Consensus consensus;
     private final Executor nextLook;
 
-    /** Guarded by itself, as are the two below. */
+    /** Its monitor guards this set and the two fields below. */
     private final Set<Led<?, ?>> streams = new HashSet<>();
 
-    /** True while there are streams, and up to one look longer. */
+    /** Whether a check is scheduled. The first check that finds no streams clears it. */
     private boolean isLooking;
 
     private int looksWithoutLeader;
 
     /**
-     * Looks at a member.
+     * Monitors a member's leader.
      *
-     * @param patience how long it may be without a leader before the streams end
+     * @param patience how long the member may have no leader before streams are ended
      */
     RequiredLeader(Consensus consensus, Duration patience) {
         this.consensus = consensus;
         this.nextLook = CompletableFuture.delayedExecutor(patience.toMillis() / LOOKS, TimeUnit.MILLISECONDS);
     }
 
-    /** The same method, which honours {@code hasleader}. A unary call that has begun is not interrupted, as in etcd. */
+    /** Wraps a method so that it honours {@code hasleader}. As in etcd, a unary call in progress is not interrupted. */
     <Q extends Message, R extends Message> Rpc<Q, R> enforcedOn(Rpc<Q, R> method) {
         Rpc<Q, R> rejecting = Rpc.unary(
                 method.path(), List.of(), method.emptyRequest(), (_, _, responder) -> responder.refuse(NO_LEADER));
@@ -97,7 +97,7 @@ final class RequiredLeader {
         left.forEach(Led::end);
     }
 
-    /** A stream that ends without a leader. */
+    /** A stream that ends when the member has no leader. */
     private final class Led<Q, R> implements BidiStream<Q, R> {
         private final Call call;
         private final BidiStream<Q, R> stream;

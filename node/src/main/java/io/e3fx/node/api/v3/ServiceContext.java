@@ -33,40 +33,37 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The common part of the services: it brings requests to the cluster, checks the rights of callers, and makes the headers of
- * answers. Thread-safe; nothing here blocks.
+ * Logic shared by the v3 services: proposing requests, authorizing callers and building response headers. Thread-safe
+ * and non-blocking.
  *
- * <p>Each method takes the call, so that no service forgets the rights. A service names the rights that a read needs; those
- * of a write follow from the request, and are checked when it is applied.
+ * <p>Reads and writes take the call, so that a service cannot forget authorization. A service specifies the permission
+ * that a read requires. The permissions of a write are derived from the request and checked at apply time.
  *
- * @param member the member that is asked
- * @param store whether the cluster's data has a store for this API; opens for good
- * @param callers identifies callers
- * @param bcrypt hashes and checks passwords
+ * @param store becomes ready, permanently, once the cluster's data format includes a v3 store
  */
 record ServiceContext(ServedMember member, Readiness store, Callers callers, Bcrypt bcrypt) {
     private static final Logger LOG = LoggerFactory.getLogger(ServiceContext.class);
 
-    /** Half the CPUs, so that a flood of wrong passwords leaves the rest to serve. */
+    /** Half of the CPUs, so that a flood of wrong passwords leaves the rest for other requests. */
     private static final int MAX_PASSWORD_THREADS =
             Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
 
-    /** A further request would wait for seconds. */
+    /** With a longer queue, requests would wait for seconds. */
     private static final int MAX_WAITING_PASSWORDS = 64;
 
     ServiceContext(ServedMember member, Readiness store, Callers callers) {
         this(member, store, callers, new Bcrypt(MAX_PASSWORD_THREADS, MAX_WAITING_PASSWORDS, member.passwordThreads()));
     }
 
-    /** How new an answer must be. */
+    /** The consistency level of a read. */
     enum Consistency {
-        /** The answer has all that was answered anywhere before the request. */
+        /** Reflects every write that any member acknowledged before the request. */
         LINEARIZABLE,
-        /** The answer comes from this member alone. */
+        /** Served from this member's state, which may be stale. */
         SERIALIZABLE
     }
 
-    /** The header of an answer; {@code revision} is the store's right after the request. */
+    /** Builds a response header; {@code revision} is the store revision right after the request. */
     ResponseHeader header(Applied applied, long revision) {
         return ResponseHeader.newBuilder()
                 .setClusterId(applied.state().membership().clusterId().value())
@@ -77,9 +74,9 @@ record ServiceContext(ServedMember member, Readiness store, Callers callers, Bcr
     }
 
     /**
-     * Has the cluster do what is asked, and answers what came of it.
+     * Proposes a request and responds with its outcome.
      *
-     * @param answer makes the answer of what the store says, without its header
+     * @param answer builds the response message from the store's result and the header
      */
     <R extends V3Response, M> void propose(
             Call call, V3Request<R> request, Responder<M> responder, Answer<? super R, ? extends M> answer) {
@@ -90,7 +87,7 @@ record ServiceContext(ServedMember member, Readiness store, Callers callers, Bcr
                 (response, committed) -> answer.of(response, header(committed.applied(), response.revision())));
     }
 
-    /** Has the cluster change users and roles. */
+    /** Proposes an auth change, which requires root. */
     <M> void change(Call call, V3AuthChange command, Responder<M> responder, Function<ResponseHeader, M> answer) {
         readAsClusterRoot(
                 call,
@@ -103,7 +100,7 @@ record ServiceContext(ServedMember member, Readiness store, Callers callers, Bcr
                         (done, committed) -> answer.apply(header(committed.applied(), done.revision()))));
     }
 
-    /** Has the cluster carry out any command with its caller; {@code answer} hears of it when it was applied. */
+    /** Proposes a command on behalf of the caller, and responds once it has been applied. */
     <R extends V3Response, M> void propose(
             Call call,
             Proposal<R> proposal,
@@ -111,7 +108,7 @@ record ServiceContext(ServedMember member, Readiness store, Callers callers, Bcr
             BiFunction<? super R, Committed<?>, ? extends M> answer) {
         whenReady(responder, () -> stateThatKnows(call), applied -> {
             Optional<Caller> caller = callers.caller(call, applied.state().v3Auth());
-            // A request that is sure to be refused does not get into the log.
+            // Keep requests that are certain to be rejected out of the log.
             refusal(caller, new RequiredPermission.AnyUser(), applied.state())
                     .ifPresentOrElse(
                             why -> responder.refuse(Statuses.of(why)),
@@ -119,7 +116,7 @@ record ServiceContext(ServedMember member, Readiness store, Callers callers, Bcr
         });
     }
 
-    /** The same for a known caller, or for none in particular. */
+    /** Proposes a command for a caller that is already identified or is anonymous. */
     <R extends V3Response, M> void propose(
             Caller caller,
             Proposal<R> proposal,
@@ -136,21 +133,22 @@ record ServiceContext(ServedMember member, Readiness store, Callers callers, Bcr
                 });
     }
 
-    /** Makes a command. */
+    /** Creates the command to propose for a caller. */
     @FunctionalInterface
     interface Proposal<R extends V3Response> {
-        /** Makes the command of that caller. */
         Command<V3Outcome<R>> by(Caller caller, Instant acceptedAt);
     }
 
-    /** Makes a message. */
+    /** Converts the store's result into a response message. */
     @FunctionalInterface
     interface Answer<R, M> {
-        /** Makes the message from the store's answer. */
         M of(R response, ResponseHeader header);
     }
 
-    /** Reads this member's state, once that is new enough, if the caller has the rights. */
+    /**
+     * Passes this member's state to {@code reader} once it meets the consistency level, if the caller has the required
+     * permission.
+     */
     void read(
             Call call,
             Consistency consistency,
@@ -167,7 +165,7 @@ record ServiceContext(ServedMember member, Readiness store, Callers callers, Bcr
                         .ifPresentOrElse(why -> responder.refuse(Statuses.of(why)), () -> reader.accept(applied)));
     }
 
-    /** Like {@link #read} for root, but while only v2 has auth enabled, requires a root user of v2. */
+    /** Like {@link #read}, but requires root. While only v2 has auth enabled, that means a v2 root user. */
     void readAsClusterRoot(Call call, Consistency consistency, Responder<?> responder, Consumer<Applied> reader) {
         read(
                 call,
@@ -199,7 +197,10 @@ record ServiceContext(ServedMember member, Readiness store, Callers callers, Bcr
         return new RootCheck(EtcdApi.V2, bcrypt);
     }
 
-    /** Why the caller lacks the rights, if so: for streams, which ask with each request. Mostly it is known at once. */
+    /**
+     * Checks a permission, for streams that authorize each request. The future yields the rejection, if any, and is
+     * usually already complete.
+     */
     CompletableFuture<Optional<CallStatus>> refusal(Call call, RequiredPermission required) {
         return ready(() -> stateThatKnows(call))
                 .thenApply(applied -> refusal(call, required, applied.state()).map(Statuses::of))
@@ -217,7 +218,7 @@ record ServiceContext(ServedMember member, Readiness store, Callers callers, Bcr
                 : Optional.of(V3Refusal.INVALID_AUTH_TOKEN);
     }
 
-    /** This member's state; a newer one for a client that comes with a token of which this member has not heard yet. */
+    /** Returns this member's state, after catching up if the call's token is newer than that state. */
     private CompletableFuture<Applied> stateThatKnows(Call call) {
         Applied applied = member.consensus().applied();
         return callers.isAhead(call, applied.state().v3Auth())
@@ -226,8 +227,8 @@ record ServiceContext(ServedMember member, Readiness store, Callers callers, Bcr
     }
 
     /**
-     * A reply that is given when what compaction has forgotten is gone from the memory of this member: each entry of the log lets
-     * go of a part of it.
+     * Wraps a responder to delay its response until this member has freed all compacted history. Each applied log entry
+     * frees a part.
      */
     <M> Responder<M> afterSweep(Responder<M> responder) {
         return new Responder<>() {
@@ -254,7 +255,9 @@ record ServiceContext(ServedMember member, Readiness store, Callers callers, Bcr
                 });
     }
 
-    /** Asks the cluster once this member serves, for any caller; answers with a failure if there is one. */
+    /**
+     * Runs a cluster operation, without authorization, once this member is ready. Responds with an error if it fails.
+     */
     <T> void whenReady(Responder<?> responder, Question<T> question, Consumer<? super T> consumer) {
         whenDone(responder, ready(question), consumer);
     }
@@ -265,7 +268,10 @@ record ServiceContext(ServedMember member, Readiness store, Callers callers, Bcr
                 : member.readiness().await().thenCompose(_ -> store.await()).thenCompose(_ -> question.ask());
     }
 
-    /** Continues with the result of {@code future}; responds with an error if it fails or {@code consumer} throws. */
+    /**
+     * Passes the future's result to {@code consumer}. Responds with an error if the future fails or the consumer
+     * throws.
+     */
     static <T> void whenDone(Responder<?> responder, CompletableFuture<T> asked, Consumer<? super T> consumer) {
         var _ = asked.handle((result, failure) -> {
                     if (failure == null) {
@@ -282,10 +288,10 @@ record ServiceContext(ServedMember member, Readiness store, Callers callers, Bcr
                 });
     }
 
-    /** Asks the cluster. */
+    /** An asynchronous cluster operation. */
     @FunctionalInterface
     interface Question<T> {
-        /** Must not block. */
+        /** Starts the operation. Must not block. */
         CompletableFuture<T> ask();
     }
 }

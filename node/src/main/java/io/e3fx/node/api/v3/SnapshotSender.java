@@ -19,8 +19,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Streams one immutable state as an etcd snapshot, so writes continue meanwhile. The pool encodes each part when the client has
- * taken the one before. As in etcd, the last response is the SHA-256.
+ * Streams one immutable state as an etcd snapshot, without blocking writes. Each part is encoded on the pool after the
+ * previous one has been consumed. As in etcd, the last response is the SHA-256.
  */
 final class SnapshotSender implements AnswerStream<SnapshotResponse>, Responder<Applied> {
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotSender.class);

@@ -11,12 +11,12 @@ import java.util.concurrent.RejectedExecutionException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The status of each failure, in etcd's words: clients know errors by their texts. */
+/** Maps failures to gRPC statuses. The messages match etcd's, because clients identify errors by their text. */
 final class Statuses {
     private static final Logger LOG = LoggerFactory.getLogger(Statuses.class);
     private static final CallStatus TIMED_OUT = new CallStatus(StatusCode.UNAVAILABLE, "etcdserver: request timed out");
 
-    /** The refusals of a change of the members that would cost the quorum. */
+    /** The errors for membership changes that would cause quorum loss. */
     private static final Map<String, StatusCode> ENDANGERED_QUORUM = Map.of(
             "etcdserver: re-configuration failed due to not enough started members",
             StatusCode.FAILED_PRECONDITION,
@@ -28,7 +28,7 @@ final class Statuses {
 
     private Statuses() {}
 
-    /** The store does not do it. */
+    /** Returns the status for a request that the store rejected. */
     static CallStatus of(V3Refusal refusal) {
         StatusCode code = switch (refusal) {
             case KEY_NOT_PROVIDED,
@@ -64,7 +64,7 @@ final class Statuses {
         return new CallStatus(code, refusal.text());
     }
 
-    /** The cluster gave no answer, whether or not it may still be done. */
+    /** Returns the status for a request that was not committed or whose outcome is unknown. */
     static CallStatus of(Throwable failure) {
         Throwable cause = failure instanceof CompletionException wrapped && wrapped.getCause() != null
                 ? wrapped.getCause()

@@ -15,11 +15,12 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
 /**
- * Wakes the readers that wait for changes of the store: calls with each revision, watchers when their keys have changed. Each
- * reads on from where it is, so no change is kept here for it. Passes tokens on to {@link AuthTokens}. Thread-safe.
+ * Wakes readers when the store changes: registered calls on every revision, and watchers when their keys change.
+ * Buffers no events, because each reader resumes from its own revision. Also forwards logins to {@link AuthTokens}.
+ * Thread-safe.
  */
 public final class StoreFeed implements StateListener {
-    /** So many may watch at once: each holds some hundred bytes. */
+    /** Bounds memory use: each watcher takes a few hundred bytes. */
     static final int MAX_WATCHERS = 100_000;
 
     private final Readiness store;
@@ -30,34 +31,33 @@ public final class StoreFeed implements StateListener {
     /** Guarded by itself. */
     private final KeyIndex<Watcher> watchers = new KeyIndex<>();
 
-    /** Written by the apply thread alone. */
+    /** Written only by the apply thread. */
     private volatile long revision;
 
     /**
-     * Creates it without a store.
+     * Creates a feed whose store is not ready yet.
      *
-     * @param patience how long a request waits for the cluster's data to have one at most
+     * @param patience the maximum time that a request waits for the v3 store to become available
      */
     public StoreFeed(Duration patience) {
         this.store = new Readiness(patience);
     }
 
-    /** Whether the cluster's data has a store for this API: from {@link DataFormat#TWO} on. */
+    /** Becomes ready once the cluster's data has a v3 store, which requires {@link DataFormat#TWO} or later. */
     Readiness store() {
         return store;
     }
 
-    /** The tokens that the log has told of. */
     AuthTokens tokens() {
         return tokens;
     }
 
-    /** Reads the events of all watchers. */
+    /** Returns the reader that all watchers share. */
     EventReader reader() {
         return reader;
     }
 
-    /** From now on the call is woken with each new revision, until {@link #leave}. */
+    /** Registers the call to be woken on every new revision, until {@link #leave}. */
     void join(Call call) {
         calls.add(call);
     }
@@ -67,9 +67,9 @@ public final class StoreFeed implements StateListener {
     }
 
     /**
-     * From now on the watcher hears when its keys have changed, until {@link #leave(Watcher)}.
+     * Registers the watcher to be notified of changes to its keys, until {@link #leave(Watcher)}.
      *
-     * @return the newest revision of which it does not hear
+     * @return the current revision; notifications start after it
      */
     long join(Watcher watcher) {
         synchronized (watchers) {
@@ -84,14 +84,14 @@ public final class StoreFeed implements StateListener {
         }
     }
 
-    /** Whether no further watcher may join. */
+    /** Returns whether the watcher limit has been reached. */
     boolean isFull() {
         synchronized (watchers) {
             return watchers.size() >= MAX_WATCHERS;
         }
     }
 
-    /** The watchers have heard of all changes up to this revision. */
+    /** Returns the revision up to which watchers have been notified of all changes. */
     long revision() {
         return revision;
     }
@@ -107,7 +107,7 @@ public final class StoreFeed implements StateListener {
         });
     }
 
-    /** What has changed may be compacted already, so each watcher looks for itself. */
+    /** Notifies all watchers, because the individual changes may already be compacted. */
     @Override
     public void replaced(Applied applied) {
         look(applied, woken -> {

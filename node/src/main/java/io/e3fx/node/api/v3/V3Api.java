@@ -13,11 +13,10 @@ public final class V3Api {
     private V3Api() {}
 
     /**
-     * Their methods, for gRPC and its gateway.
+     * Creates the methods of all services, for gRPC and the gateway.
      *
-     * @param changes where changes of the membership go
-     * @param feed must be told of each state that the member's consensus shows
-     * @param leases their time
+     * @param feed must be notified of every state that the member applies
+     * @param leases tracks the remaining TTL of leases
      */
     public static Rpcs methods(
             ServedMember member,

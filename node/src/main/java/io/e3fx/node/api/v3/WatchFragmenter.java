@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Splits a watch response for a watcher that accepts fragments. Confined to one thread at a time. */
 final class WatchFragmenter {
-    /** A fragment ends before this size: the largest request and 512 KiB, as in etcd. */
+    /** The size limit of a fragment: the maximum request size plus 512 KiB, as in etcd. */
     private static final int MAX_BYTES = 2 << 20;
 
     private final WatchResponse base;

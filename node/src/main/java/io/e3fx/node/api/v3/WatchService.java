@@ -7,7 +7,7 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * etcd's service Watch.
+ * etcd's Watch service.
  *
  * @param progressInterval see {@link WatchSettings}
  */

@@ -3,12 +3,12 @@ package io.e3fx.node.api.v3;
 import java.time.Duration;
 
 /**
- * The settings of streams.
+ * Settings of watch streams.
  *
- * @param progressInterval {@code --experimental-watch-progress-notify-interval}: a watcher that asked for it hears of
- *     progress when it had no events for that time
- * @param leaderPatience after that time without a leader the streams end whose clients require one: three election timeouts,
- *     as in etcd
+ * @param progressInterval {@code --experimental-watch-progress-notify-interval}: the idle time after which a watcher
+ *     gets a progress notification, if it requested them
+ * @param leaderPatience the time without a leader after which streams that require one are ended; three election
+ *     timeouts, as in etcd
  */
 public record WatchSettings(Duration progressInterval, Duration leaderPatience) {
     /** etcd's defaults. */

@@ -11,8 +11,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One watcher of a stream. It holds no events: it knows from which revision on it has something to read, and reads that from the
- * store when its stream can take it. {@link #changed} is for any thread, the rest for the stream's turns.
+ * One watcher on a stream. It buffers no events: it tracks its first unread revision and reads from the store when the
+ * stream can send. {@link #changed} may be called on any thread; the stream calls the other methods serially.
  */
 final class Watcher {
     private static final long NOTHING = Long.MAX_VALUE;
@@ -23,24 +23,24 @@ final class Watcher {
     private final KeyRange keys;
     private final WatchCreateRequest wishes;
 
-    /** The first revision that may have changed its keys since it last read. */
+    /** The first revision since the last read that may have changed the watched keys. */
     private final AtomicLong unread = new AtomicLong(NOTHING);
 
-    /** The next revision to read; all before it is read or not wanted. */
+    /** The next revision to read; earlier ones were already read or not requested. */
     private volatile long next;
 
     private boolean catchesUp;
 
-    /** No events since the last time that progress was due. */
+    /** Whether no events were sent in the current progress interval. */
     private boolean isSilent = true;
 
     private boolean owesProgress;
 
     /**
-     * A watcher that has read nothing.
+     * Creates a watcher.
      *
-     * @param start the first revision that it wants
-     * @param revision the current one
+     * @param start the first revision to watch
+     * @param revision the current revision
      */
     Watcher(
             ReadyWatchers line,
@@ -67,17 +67,20 @@ final class Watcher {
         return keys;
     }
 
-    /** Whether an answer may come in several parts. */
+    /** Returns whether the client accepts fragmented responses. */
     boolean takesParts() {
         return wishes.getFragment();
     }
 
-    /** The first revision that it has not read and wants. */
+    /** Returns the next revision to read. */
     long next() {
         return next;
     }
 
-    /** Notes that its keys have changed. True when it had read everything before: then it stands in the stream's line now. */
+    /**
+     * Records a change to the watched keys. If the watcher had no unread changes, adds it to the stream's ready queue
+     * and returns true.
+     */
     boolean changed(long atRevision) {
         if (atRevision < next) {
             return false;
@@ -89,50 +92,53 @@ final class Watcher {
         return isFirst;
     }
 
-    /** Has its stream look at the line. */
+    /** Wakes this watcher's stream. */
     void wakeUp() {
         line.wakeUp();
     }
 
-    /** All of its events up to this revision are read. */
+    /** Returns the revision up to which all events have been read. */
     long seen() {
         return Math.max(next, unread.get()) - 1;
     }
 
-    /** The time between two notifications of progress is over. True when one is due: it has told nothing in that time. */
+    /**
+     * Ends the current progress interval. Returns true if the watcher requested progress notifications and sent no
+     * events in that interval.
+     */
     boolean isProgressDue() {
         owesProgress = isSilent && wishes.getProgressNotify();
         isSilent = true;
         return owesProgress;
     }
 
-    /** The news of a watcher. */
+    /** The result of a read. */
     sealed interface News {
-        /** Nothing now. */
+        /** Nothing to send. */
         record None() implements News {}
 
         /**
-         * Changes of its keys.
+         * Changes to the watched keys.
          *
-         * @param events may be none: then there is only progress to tell
-         * @param revision no later event has this revision or a lower one
+         * @param events empty for a progress notification
+         * @param revision all later events have a higher revision
          * @param encoded see {@link EventReader.Read}
          */
         record Events(
                 List<Event> events, long revision, @Nullable ByteString encoded) implements News {}
 
-        /** The revision that it wants to read is compacted. */
+        /** The next revision to read has been compacted. */
         record Compacted(long revision) implements News {}
     }
 
     /**
-     * Reads on: the events of one revision, or of several while it catches up.
+     * Reads the events of the next revision, or of several revisions while catching up.
      *
-     * @param announced up to here {@link #changed} was called for all changes before this call
-     * @param store gives the newest state
+     * @param announced the revision up to which {@link #changed} has already been called for all changes
+     * @param store supplies the latest state
      */
     News read(long announced, Supplier<Keyspace> store) {
-        // In this order: a change that the state does not have yet is announced again.
+        // Clear unread before getting the state, so that a change missing from that state is announced again.
         long from = Math.max(next, unread.getAndSet(NOTHING));
         Keyspace keyspace = store.get();
         if (from <= keyspace.revision()) {

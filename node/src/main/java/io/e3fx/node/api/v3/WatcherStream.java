@@ -29,23 +29,23 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A client's stream of watchers. It keeps no events: watchers whose keys have changed stand in a line, each once, and read from the
- * store when the client takes the next answer.
+ * A client's watch stream. It buffers no events: a watcher whose keys have changed is queued once, and reads from the
+ * store when the client is ready for the next response.
  */
 final class WatcherStream implements BidiStream<WatchRequest, Message> {
-    /** Stands for all watchers, and for one that was refused. */
+    /** The watch ID of a response that applies to all watchers or rejects a create request. */
     private static final long NO_ID = -1;
 
     private static final CallStatus FRAGMENTS_DROPPED =
             new CallStatus(StatusCode.UNAVAILABLE, "etcdserver: watch response aborted to free memory");
 
-    /** The lowest key: etcd takes it for an empty one. */
+    /** The lowest possible key, which etcd substitutes for an empty key. */
     private static final ByteString LOWEST_KEY = ByteString.of("\0");
 
     /**
-     * A watcher that is to be created.
+     * A create request that awaits authorization.
      *
-     * @param refusal why its client may not have it, or why this member can't say; mostly known at once
+     * @param refusal yields an error if permission is denied or cannot be checked; usually already complete
      */
     private record Wish(WatchCreateRequest request, KeyRange keys, CompletableFuture<Optional<CallStatus>> refusal) {}
 
@@ -60,12 +60,12 @@ final class WatcherStream implements BidiStream<WatchRequest, Message> {
     private final Map<Long, Watcher> watchers = new HashMap<>();
     private long nextId;
 
-    /** That of the last response; the watchers of one revision share it. */
+    /** The header of the last response, reused by watchers at the same revision. */
     private ResponseHeader header = ResponseHeader.getDefaultInstance();
 
     private Optional<Wish> wish = Optional.empty();
 
-    /** The next answer, before all else: the answer to a request. */
+    /** The pending response to a create or cancel request, sent before any further events. */
     private Optional<Message> due = Optional.empty();
 
     /**
@@ -74,19 +74,14 @@ final class WatcherStream implements BidiStream<WatchRequest, Message> {
      */
     private Optional<SoftReference<WatchFragmenter>> fragments = Optional.empty();
 
-    /** The revision at which the client asked for progress, until it has an answer. */
+    /** The revision at the time of a pending progress request. */
     private OptionalLong progressAsked = OptionalLong.empty();
 
-    /** After so many watchers it is worth a look whether all have come that far. */
+    /** The number of watchers to serve before checking again whether all have reached that revision. */
     private int watchersBeforeLook;
 
     private Optional<CompletableFuture<Void>> timer = Optional.empty();
 
-    /**
-     * A stream without watchers.
-     *
-     * @param progressInterval for watchers that want to be notified of progress
-     */
     WatcherStream(Call call, ServiceContext context, StoreFeed feed, Duration progressInterval) {
         this.call = call;
         this.line = new ReadyWatchers(call);
@@ -116,7 +111,7 @@ final class WatcherStream implements BidiStream<WatchRequest, Message> {
         }
     }
 
-    /** The client may go on listening. */
+    /** Does nothing: watches continue after the client half-closes. */
     @Override
     public void receivedAll() {}
 
@@ -154,7 +149,7 @@ final class WatcherStream implements BidiStream<WatchRequest, Message> {
         return answer(id, revision).setCreated(true).build();
     }
 
-    /** Why a watcher can't be created, in etcd's words. */
+    /** Returns etcd's error message if the watcher cannot be created. */
     private Optional<String> refusal(WatchCreateRequest request, KeyRange keys) {
         if (request.getStartRevision() < 0) {
             return Optional.of("mvcc: required revision has been compacted");
@@ -221,7 +216,10 @@ final class WatcherStream implements BidiStream<WatchRequest, Message> {
         return answer.<Next<Message>>map(Next.Answer::new).orElseGet(Next.Nothing::new);
     }
 
-    /** The news of the next watcher in the line, or else how far all of them are. */
+    /**
+     * Returns the response of the next ready watcher, or a requested progress response once all watchers have caught
+     * up.
+     */
     private Optional<Message> news() {
         while (true) {
             if (progressAsked.isPresent() && watchersBeforeLook-- == 0) {
@@ -243,9 +241,9 @@ final class WatcherStream implements BidiStream<WatchRequest, Message> {
         }
     }
 
-    /** All watchers have told their events up to this revision. */
+    /** Returns the revision up to which all watchers have sent their events. */
     private long seenByAll() {
-        // Asked first: whose keys have changed up to here knows it then.
+        // Read this first: every watcher has already been notified of its changes up to this revision.
         long announced = feed.revision();
         return watchers.values().stream().mapToLong(Watcher::seen).reduce(announced, Math::min);
     }

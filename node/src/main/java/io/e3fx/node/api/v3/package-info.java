@@ -1,6 +1,6 @@
 /**
- * The v3 API: one class for each of etcd's services, which turns messages into requests to the store and outcomes into
- * messages. {@link io.e3fx.node.api.v3.V3Api} lists them.
+ * The v3 API. Each etcd service has one class, which converts messages into store requests and outcomes into messages.
+ * {@link io.e3fx.node.api.v3.V3Api} lists the services.
  */
 @NullMarked
 package io.e3fx.node.api.v3;

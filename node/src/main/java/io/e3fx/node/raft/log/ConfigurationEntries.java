@@ -7,18 +7,18 @@ import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
 
 /**
- * Brings appends into a form in which Ratis 3.3.0 goes by the last configuration in the log, as Raft demands (dissertation,
- * section 4.1). Before Ratis compares any entry, it forgets the configurations from the first entry of a request on, also
- * when the log has all of these entries. When entries replace others, it forgets the new configurations, too.
+ * Rewrites append requests so that Ratis 3.3.0 uses the last configuration in its log, as Raft requires (dissertation,
+ * section 4.1). Ratis discards all configurations from a request's first index onward, even if the log already contains
+ * the entries. When entries replace conflicting ones, it discards the new configurations too.
  */
 final class ConfigurationEntries {
 
     private ConfigurationEntries() {}
 
     /**
-     * Whether a request needs this form.
+     * Whether a request must be rewritten.
      *
-     * @param request with an entry at least
+     * @param request must contain at least one entry
      * @param configurationIndex the Raft index of the follower's configuration
      */
     static boolean concerns(AppendEntriesRequestProto request, long configurationIndex) {
@@ -60,8 +60,8 @@ final class ConfigurationEntries {
     }
 
     /**
-     * The request with its first entry alone. It does not commit the entry, because Ratis would then refuse it when it comes
-     * again with the others.
+     * Returns the request with only its first entry, left uncommitted: Ratis would reject a committed entry when it is
+     * resent with the others.
      */
     static AppendEntriesRequestProto firstOf(AppendEntriesRequestProto request) {
         LogEntryProto first = request.getEntries(0);

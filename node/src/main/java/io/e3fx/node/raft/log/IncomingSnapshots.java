@@ -11,8 +11,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The snapshots that leaders send. Ratis makes a folder {@code snapshot-ID} for each transfer, and renames it when the
- * snapshot is complete. It does not force the files to the disk, and leaves the folder of a broken transfer behind.
+ * Manages snapshots received from a leader. Ratis creates a {@code snapshot-ID} directory per transfer and renames it
+ * on completion, but neither syncs the files nor cleans up after an aborted transfer.
  */
 final class IncomingSnapshots {
     private static final Logger log = LoggerFactory.getLogger(IncomingSnapshots.class);
@@ -20,7 +20,7 @@ final class IncomingSnapshots {
 
     private IncomingSnapshots() {}
 
-    /** Deletes the folders of broken transfers before another transfer begins, so that there is one at most. */
+    /** Deletes the directories of aborted transfers. Called before each new transfer, so that at most one exists. */
     static void deleteBroken(Path folder) throws IOException {
         for (Path transfer : transfers(folder)) {
             log.info("deleting an incomplete snapshot transfer from a leader: {}", transfer);
@@ -28,7 +28,7 @@ final class IncomingSnapshots {
         }
     }
 
-    /** Forces the arrived files to the disk. */
+    /** Syncs the received files to disk. */
     static void force(Path folder) throws IOException {
         for (Path transfer : transfers(folder)) {
             try (Stream<Path> files = Files.walk(transfer)) {

@@ -20,9 +20,9 @@ import org.apache.ratis.server.raftlog.segmented.LogSegmentPath;
 import org.apache.ratis.util.SizeInBytes;
 
 /**
- * The files of Ratis' log, known by their names: {@code log_FIRST-LAST}, and {@code log_inprogress_FIRST} for the open one.
+ * Ratis's log segment files, identified by name: {@code log_FIRST-LAST}, or {@code log_inprogress_FIRST} for the open
+ * segment.
  *
- * @param folder where Ratis keeps the log
  * @param all oldest first
  */
 public record LogFiles(Path folder, List<LogFile> all) {
@@ -30,11 +30,9 @@ public record LogFiles(Path folder, List<LogFile> all) {
     private static final int DEPTH = 3;
 
     /**
-     * A file of the log.
+     * A log segment.
      *
-     * @param path where it is
-     * @param firstIndex of its first entry
-     * @param lastIndex of its last entry; empty for the open file
+     * @param lastIndex empty for the open segment
      */
     record LogFile(Path path, long firstIndex, OptionalLong lastIndex) {
         private static final Pattern NAME = Pattern.compile("log_(?:inprogress_(\\d{1,18})|(\\d{1,18})-(\\d{1,18}))");
@@ -79,18 +77,18 @@ public record LogFiles(Path folder, List<LogFile> all) {
         return Math.toIntExact(maxBytes);
     }
 
-    /** The file that Ratis goes on with. */
+    /** Returns the segment that Ratis appends to, if any. */
     Optional<LogFile> open() {
         return all.isEmpty() || !all.getLast().isOpen() ? Optional.empty() : Optional.of(all.getLast());
     }
 
     /**
-     * Checks that the log does not begin after the newest snapshot. Ratis would start with entries missing, even on the initial
-     * state, and never apply another entry.
+     * Checks that there is no gap between the newest snapshot and the log. Ratis would start despite the gap, even from
+     * the initial state, and never apply another entry.
      *
-     * @param snapshots where the snapshots are, for the message
-     * @param snapshotIndex of the last entry in the newest one, {@link RaftLog#INVALID_LOG_INDEX} without one
-     * @throws IOException with one line for the user: entries are missing
+     * @param snapshots the snapshot directory, for the error message
+     * @param snapshotIndex the newest snapshot's index, or {@link RaftLog#INVALID_LOG_INDEX} if there is none
+     * @throws IOException with a one-line message if entries are missing
      */
     void checkStart(Path snapshots, long snapshotIndex) throws IOException {
         if (!all.isEmpty() && all.getFirst().firstIndex() > snapshotIndex + 1) {
@@ -107,8 +105,9 @@ public record LogFiles(Path folder, List<LogFile> all) {
     /**
      * The index of the last entry that can be read without a gap after the snapshot. File names are not trusted.
      *
-     * @return lower than {@code snapshotIndex} if the log ends before it; {@link RaftLog#INVALID_LOG_INDEX} without such files
-     * @throws IOException with one line for the user: one of these files is corrupt
+     * @return lower than {@code snapshotIndex} if the log ends before it; {@link RaftLog#INVALID_LOG_INDEX} without
+     *     such files
+     * @throws IOException with a one-line message if one of these files is corrupt
      */
     long lastReadableIndex(long snapshotIndex) throws IOException {
         long lastIndex = RaftLog.INVALID_LOG_INDEX;
@@ -140,7 +139,7 @@ public record LogFiles(Path folder, List<LogFile> all) {
             return false;
         }
         for (LogFile file : all) {
-            Files.delete(file.path()); // Oldest first: what is left goes on without a gap.
+            Files.delete(file.path()); // Oldest first, so that a crash leaves no gap.
         }
         AtomicFile.force(all.getFirst().path().resolveSibling("."));
         return true;
@@ -149,7 +148,7 @@ public record LogFiles(Path folder, List<LogFile> all) {
     /**
      * Passes all entries, oldest first, through {@code step}. Ratis must not be running.
      *
-     * @throws IOException with one line for the user: the log is corrupt
+     * @throws IOException with a one-line message if the log is corrupt
      */
     public <T> T fold(T initial, int maxEntryBytes, BiFunction<T, LogEntryProto, T> step) throws IOException {
         Optional<String> damage = damage();
@@ -176,7 +175,7 @@ public record LogFiles(Path folder, List<LogFile> all) {
         return result;
     }
 
-    /** The place of the first damage, in one line for the user; empty when all files are whole. */
+    /** Returns a one-line message that locates the first corruption, or empty if all segments are intact. */
     public Optional<String> damage() throws IOException {
         for (LogFile file : all) {
             OptionalLong position = RaftLogTail.damage(file.path());
@@ -188,7 +187,7 @@ public record LogFiles(Path folder, List<LogFile> all) {
         return Optional.empty();
     }
 
-    /** The term of the last entry of all; empty without entries. */
+    /** Returns the term of the last entry, or empty if the log is empty. */
     OptionalLong lastTerm() throws IOException {
         for (LogFile file : all.reversed()) {
             OptionalLong term = RaftLogTail.lastTerm(file.path());
@@ -199,7 +198,7 @@ public record LogFiles(Path folder, List<LogFile> all) {
         return OptionalLong.empty();
     }
 
-    /** The Raft index of the last entry of all; empty when the open file is damaged, which Ratis reports. */
+    /** Returns the index of the last entry, or empty if the open segment is corrupt, which Ratis reports. */
     private OptionalLong lastIndex() throws IOException {
         LogFile last = all.getLast();
         if (!last.isOpen()) {

@@ -10,7 +10,7 @@ import java.util.function.Consumer;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
 
-/** Detects a lost log, and repairs what a crash has left of log and term, before Ratis reads them. */
+/** Detects lost log entries, and repairs the log and term file after a crash, before Ratis reads them. */
 public final class LogRecovery {
     private LogRecovery() {}
 
@@ -18,7 +18,7 @@ public final class LogRecovery {
      * Rejects a log that lacks entries which no crash can have removed. Changes no file, so it precedes {@link #run}.
      *
      * @param appliedIndex see {@link AppliedIndexFile#raftIndex}
-     * @throws IOException with one line for the user
+     * @throws IOException with a one-line message
      */
     public static void checkComplete(
             RaftSettings.Storage storage, SnapshotFiles snapshots, UUID group, OptionalLong appliedIndex)
@@ -38,7 +38,7 @@ public final class LogRecovery {
      * Describes the entries that the log has lost, if any.
      *
      * @param appliedIndex see {@link AppliedIndexFile#raftIndex}
-     * @throws IOException with one line for the user: the log is corrupt, or the snapshot before it is missing
+     * @throws IOException with a one-line message if the log is corrupt, or the snapshot before it is missing
      */
     public static Optional<String> findLoss(
             RaftSettings.Storage storage, SnapshotFiles snapshots, OptionalLong appliedIndex) throws IOException {
@@ -63,14 +63,11 @@ public final class LogRecovery {
     }
 
     /**
-     * Repairs log and term.
+     * Repairs the log and the term file.
      *
-     * @param storage where log and snapshots are kept
-     * @param snapshots those of this member
-     * @param group the number by which Ratis names the folder of the log
-     * @param self this member
-     * @param repaired hears of each repair, in one line
-     * @throws IOException with one line for the user: a file cannot be read or written
+     * @param group the Raft group ID, which names the log directory
+     * @param repaired receives a one-line description of each repair
+     * @throws IOException with a one-line message if a file cannot be read or written
      */
     public static void run(
             RaftSettings.Storage storage, SnapshotFiles snapshots, UUID group, MemberId self, Consumer<String> repaired)

@@ -14,28 +14,28 @@ import java.util.zip.CRC32C;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 
 /**
- * The end of the open file of the log, as a power cut may have left it.
+ * Repairs a torn write at the end of the open log segment after a power failure.
  *
- * <p>Ratis fills its files with zeros beforehand. It takes a last record that was not wholly written for a damaged one, and
- * the member would never start again. Such a record was never forced, hence never acknowledged, and is cut off here. Two
- * signs tell it from damage. Its end is missing: the four bytes of its checksum are zeros, and so is all behind them. Or it
- * has a hole, because disks do not write in order: a sector of zeros, as etcd tells it, and no whole record behind the place
- * where it begins. Anything else is corruption; {@link #damage} says where it is.
+ * <p>Ratis preallocates segments with zeros. It treats a partially written last record as corruption, so the member
+ * could never start again. Such a record was never synced or acknowledged, and can be truncated. A record counts as
+ * torn in two cases: its checksum and everything after it are zeros; or, because disks reorder writes, it contains an
+ * all-zero sector (etcd's test) and no valid record follows. Anything else is corruption, which {@link #damage}
+ * locates.
  */
 final class RaftLogTail {
-    /** What each file begins with. Ratis syncs it before it writes the first record. */
+    /** The segment header, which Ratis syncs before it writes the first record. */
     private static final byte[] HEADER = "RaftLog1".getBytes(StandardCharsets.US_ASCII);
 
     private static final int CHECKSUM_BYTES = 4;
     private static final int MAX_LENGTH_BYTES = 5;
 
-    /** A disk writes a sector wholly or not at all. */
+    /** Disks write a sector atomically. */
     private static final int SECTOR_BYTES = 512;
 
-    /** An entry begins with the number of its field "term". */
+    /** The protobuf tag of the "term" field, with which every entry starts. */
     private static final byte FIRST_OF_ENTRY = 8;
 
-    /** Many small records are read by one call of the system. */
+    /** The read buffer size, which avoids a system call per record. */
     private static final int WINDOW_BYTES = 1 << 16;
 
     private final FileChannel file;
@@ -49,11 +49,11 @@ final class RaftLogTail {
     }
 
     /**
-     * Cuts an unfinished last record off the open file of the log below {@code folder}, and forces the file to the disk.
-     * Ratis counts all that it reads as forced, also what a killed member had written but not forced.
+     * Truncates a torn last record in the open segment and syncs the file. Ratis assumes that everything it reads is
+     * durable, including data that a killed process wrote but did not sync.
      *
-     * @param folder where Ratis keeps the log; need not exist
-     * @return where it was cut, or empty when nothing was
+     * @param folder the log directory; need not exist
+     * @return the location of the truncation, or empty if none was needed
      */
     static Optional<String> repair(Path folder) throws IOException {
         Optional<Path> open = LogFiles.in(folder).open().map(LogFiles.LogFile::path);
@@ -74,7 +74,7 @@ final class RaftLogTail {
         return cut;
     }
 
-    /** Where a file of the log is damaged; empty when it is whole. */
+    /** Returns the offset of the first invalid record, or empty if the segment is intact. */
     static OptionalLong damage(Path path) throws IOException {
         try (FileChannel file = FileChannel.open(path, StandardOpenOption.READ)) {
             Content content = new RaftLogTail(file).read();
@@ -97,7 +97,7 @@ final class RaftLogTail {
         }
     }
 
-    /** The term of the last whole entry in a file of the log; empty when there is none. */
+    /** Returns the term of a segment's last valid entry, if any. */
     static OptionalLong lastTerm(Path path) throws IOException {
         try (FileChannel file = FileChannel.open(path, StandardOpenOption.READ)) {
             RaftLogTail tail = new RaftLogTail(file);
@@ -114,12 +114,12 @@ final class RaftLogTail {
     }
 
     /**
-     * The content of a file.
+     * The result of scanning a segment.
      *
-     * @param records how many are whole, up to the end or to the first that is not
-     * @param lastAt where the last of them begins
-     * @param unfinishedAt where an unfinished record begins, if it is the last thing in the file
-     * @param damagedAt where a damaged record begins
+     * @param records the number of leading valid records
+     * @param lastAt the offset of the last of these records
+     * @param unfinishedAt the offset of a torn record at the end of the file
+     * @param damagedAt the offset of a corrupt record
      */
     private record Content(long records, OptionalLong lastAt, OptionalLong unfinishedAt, OptionalLong damagedAt) {
         static final Content EMPTY = new Content(0, OptionalLong.empty(), OptionalLong.empty(), OptionalLong.empty());
@@ -128,7 +128,7 @@ final class RaftLogTail {
             return new Content(records + 1, OptionalLong.of(position), unfinishedAt, damagedAt);
         }
 
-        /** The same content, ended by a record that is not whole. */
+        /** Returns a copy that ends with a torn or corrupt record at {@code position}. */
         Content stoppedAt(long position, boolean isUnfinished) {
             return new Content(
                     records,
@@ -148,7 +148,7 @@ final class RaftLogTail {
         while (position < end) {
             OptionalLong length = lengthAt(position);
             if (length.isEmpty()) {
-                // Even the length is not whole; damage would have more behind it.
+                // Even the length prefix is invalid. Corruption, unlike a torn write, would be followed by more data.
                 return content.stoppedAt(position, end - position < MAX_LENGTH_BYTES || hasHole(position));
             }
             long checksumAt = position + length.getAsLong();
@@ -164,7 +164,7 @@ final class RaftLogTail {
         return content;
     }
 
-    /** The bytes of a record before its checksum: its length as a base-128 number and what that counts. */
+    /** Returns a record's size without its checksum: the varint length prefix plus the payload. */
     private OptionalLong lengthAt(long position) throws IOException {
         ByteBuffer bytes = read(position, MAX_LENGTH_BYTES);
         long length = 0;
@@ -187,7 +187,7 @@ final class RaftLogTail {
         return expected.limit() == CHECKSUM_BYTES && expected.getInt() == (int) checksum.getValue();
     }
 
-    /** Whether a sector from there on was never written, and no record behind it is whole. */
+    /** Whether {@code position} is followed by an all-zero sector and by no valid record. */
     private boolean hasHole(long position) throws IOException {
         long sector = (position + SECTOR_BYTES - 1) / SECTOR_BYTES * SECTOR_BYTES;
         while (sector + SECTOR_BYTES <= end) {
@@ -215,7 +215,7 @@ final class RaftLogTail {
     private boolean beginsAsEntry(long position) throws IOException {
         ByteBuffer bytes = read(position, MAX_LENGTH_BYTES + 1);
         while (bytes.get() < 0) {
-            // The length goes on.
+            // Skip the varint length prefix.
         }
         return bytes.hasRemaining() && bytes.get() == FIRST_OF_ENTRY;
     }
@@ -228,7 +228,7 @@ final class RaftLogTail {
         }
     }
 
-    /** As many bytes as there are, up to {@code length}; valid until the next call. */
+    /** Reads up to {@code length} bytes. The buffer is valid until the next call. */
     private ByteBuffer read(long position, int length) throws IOException {
         boolean isThere = windowAt <= position && position + length <= windowAt + window.limit();
         if (!isThere) {
@@ -244,19 +244,19 @@ final class RaftLogTail {
         window = ByteBuffer.allocate(size);
         windowAt = position;
         while (window.hasRemaining() && file.read(window, position + window.position()) >= 0) {
-            // Until all of it is there.
+            // Read until the buffer is full.
         }
         window.flip();
     }
 
-    /** The place behind the last byte that is not zero. */
+    /** Returns the offset after the last non-zero byte. */
     private static long endOfContent(FileChannel file) throws IOException {
         ByteBuffer block = ByteBuffer.allocate(1 << 16);
         for (long blockEnd = file.size(); blockEnd > 0; blockEnd -= block.capacity()) {
             long start = Math.max(0, blockEnd - block.capacity());
             block.clear().limit((int) (blockEnd - start));
             while (block.hasRemaining() && file.read(block, start + block.position()) >= 0) {
-                // Until the block is there.
+                // Read until the block is full.
             }
             for (int i = block.position() - 1; i >= 0; i--) {
                 if (block.get(i) != 0) {

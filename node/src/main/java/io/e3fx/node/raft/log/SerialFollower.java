@@ -29,22 +29,23 @@ import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.util.ProtoUtils;
 
 /**
- * Ratis' server as its peers reach it. It takes appends, votes and snapshots one at a time, and answers an append when all
- * earlier ones are answered and its entries are on the disk. Thread-safe.
+ * Wraps the Ratis server for incoming peer requests. It handles appends, votes and snapshots one at a time, and
+ * responds to an append only after all earlier appends have completed and its entries are on disk. Thread-safe.
  *
- * <p>Ratis 3.3.0 alone would acknowledge entries that it may lose or must refuse, and commit entries that no leader has sent.
- * docs/ratis.md lists these gaps; {@link ConfigurationEntries} closes those about configurations.
+ * <p>Without this wrapper, Ratis 3.3.0 would acknowledge entries that it may lose or must reject, and commit entries
+ * that no leader has sent. docs/ratis.md lists these bugs; {@link ConfigurationEntries} works around those that involve
+ * configurations.
  */
 public final class SerialFollower extends ForwardingServer {
     /**
-     * Looks again after this time: the log does not report when it has written an entry that it already counts as written.
-     * Seldom needed.
+     * Polls the flush index, because the log does not signal when it syncs an entry that it already counts as written.
+     * Rarely needed.
      */
     private static final Executor LATER = CompletableFuture.delayedExecutor(1, TimeUnit.MILLISECONDS);
 
     /**
-     * How long entries may take to the disk; a disk that takes longer has failed. A late answer is as good as one in time, so
-     * there is no hurry.
+     * A disk that takes longer than this to sync is considered failed. The timeout is generous because a late response
+     * is harmless.
      */
     private static final Duration PATIENCE = Duration.ofMinutes(1);
 
@@ -53,12 +54,12 @@ public final class SerialFollower extends ForwardingServer {
     private final Duration patience;
     private final Lock oneAtATime = new ReentrantLock();
 
-    /** The appends without an answer; at most as many as the leader has under way on each of its connections. */
+    /** The appends awaiting a response; bounded by the leader's in-flight limit per connection. */
     private final Map<Object, CompletableFuture<AppendEntriesReplyProto>> open = new ConcurrentHashMap<>();
 
     /**
-     * The newest append. A failed one is not remembered: either the log has failed, which ends the member, or the leader asks
-     * again. Written under the lock.
+     * The latest append. Its failure does not affect later appends: either the log has failed, which stops the member,
+     * or the leader retries. Written under the lock.
      */
     private volatile CompletableFuture<AppendEntriesReplyProto> newest =
             CompletableFuture.completedFuture(AppendEntriesReplyProto.getDefaultInstance());
@@ -74,17 +75,13 @@ public final class SerialFollower extends ForwardingServer {
         this(server, PATIENCE);
     }
 
-    /**
-     * The same with another patience.
-     *
-     * @param patience how long written entries may take to the disk
-     */
+    /** Wraps a server with a custom timeout for syncing entries. */
     SerialFollower(RaftServer server, Duration patience) {
         super(server);
         this.patience = patience;
     }
 
-    /** Gives a vote once it is on the disk; see {@link TermFile}. */
+    /** Grants a vote only after it is durable; see {@link TermFile}. */
     @Override
     public RequestVoteReplyProto requestVote(RequestVoteRequestProto request) throws IOException {
         oneAtATime.lock();
@@ -100,11 +97,11 @@ public final class SerialFollower extends ForwardingServer {
     }
 
     /**
-     * Prepares an election: waits until the log and this member's own vote are on the disk. A leader counts itself by the
-     * log's forced index, which is too high while a cut of the log is on its way to the disk. The wait ends with the
-     * candidacy, because Ratis ends a candidacy under the lock and waits for this call.
+     * Waits until the log and this member's own vote are durable, before it campaigns. A leader counts itself toward
+     * the quorum by its flush index, which is too high while a truncation is pending. The wait is aborted when the
+     * candidacy ends, because Ratis then holds the lock while waiting for this call.
      *
-     * @throws IOException when this member must not ask for votes
+     * @throws IOException if this member must not request votes
      */
     public void prepareElection(RequestVoteRequestProto request) throws IOException {
         RaftServer.Division division = division(request.getServerRequest());
@@ -182,8 +179,8 @@ public final class SerialFollower extends ForwardingServer {
     }
 
     /**
-     * Turns the answer to a request without known entries into the answer to the whole request: whether the log has the last
-     * of them.
+     * Converts the response to a request whose entries were all stripped as known into a response to the original
+     * request.
      */
     private static AppendEntriesReplyProto acknowledging(AppendEntriesReplyProto reply, long last) {
         AppendEntriesReplyProto.Builder answer = reply.toBuilder().setIsHearbeat(false);
@@ -197,8 +194,8 @@ public final class SerialFollower extends ForwardingServer {
     }
 
     /**
-     * Lowers the commit index of a request to its last entry, when the request names no entry before its first. Such a
-     * request says nothing else about the follower's log.
+     * Caps the commit index at the request's last entry if the request has no previous-entry field, because it then
+     * verifies nothing about the rest of the follower's log.
      */
     private static AppendEntriesRequestProto withCommitOfSent(AppendEntriesRequestProto request) {
         if (request.hasPreviousLog()) {
@@ -214,9 +211,9 @@ public final class SerialFollower extends ForwardingServer {
     }
 
     /**
-     * Raises the next index in a refusal behind the follower's commit index, since the leader has all committed entries (Raft
-     * paper, section 5.4). Where the log begins behind a snapshot Ratis asks for an earlier entry: its leader then goes
-     * further and further back, with heartbeats alone, and never sends an entry from which it would learn of the snapshot.
+     * Raises the next index in a rejection to just after the follower's commit index, since the leader has all
+     * committed entries (Raft paper, section 5.4). If the log starts after a snapshot, Ratis asks for an earlier entry;
+     * the leader then keeps backtracking with heartbeats and never sends the entry that would reveal the snapshot.
      */
     private static AppendEntriesReplyProto withNextIndex(AppendEntriesReplyProto reply) {
         return reply.getResult() == AppendResult.INCONSISTENCY && reply.getNextIndex() <= reply.getFollowerCommit()
@@ -225,8 +222,7 @@ public final class SerialFollower extends ForwardingServer {
     }
 
     /**
-     * Installs a snapshot, and fails the appends that still wait for the log which it replaces: Ratis drops those without an
-     * answer.
+     * Installs a snapshot and fails any appends pending on the replaced log, which Ratis would drop without a response.
      */
     @Override
     public InstallSnapshotReplyProto installSnapshot(InstallSnapshotRequestProto request) throws IOException {
@@ -248,10 +244,9 @@ public final class SerialFollower extends ForwardingServer {
     }
 
     /**
-     * Tells Ratis, by a heartbeat, that all entries up to the snapshot's end are committed, if the log has the last of them.
-     * The log then goes on behind the snapshot (Raft paper, figure 13: InstallSnapshot, 6), and Ratis sees that it needs no
-     * snapshot. Otherwise Ratis takes the snapshot, finds its log further than it believes, and ends itself with the next
-     * entry.
+     * If the log contains the snapshot's last entry, commits up to that entry with a synthetic heartbeat. Ratis then
+     * skips the snapshot and retains the following entries (Raft paper, figure 13: InstallSnapshot, step 6). Otherwise
+     * it would install the snapshot, find its log longer than expected, and shut down on the next entry.
      */
     private void learnCommitted(InstallSnapshotRequestProto request) throws IOException {
         TermIndex end = TermIndex.valueOf(request.getSnapshotChunk().getTermIndex());
@@ -263,7 +258,7 @@ public final class SerialFollower extends ForwardingServer {
                     .setLeaderTerm(request.getLeaderTerm())
                     .setPreviousLog(end.toProto())
                     .setLeaderCommit(end.getIndex())
-                    // This leaves open whether the member may stand for election.
+                    // Does not change whether the member may campaign.
                     .setInitializing(true)
                     .build();
             await(super.appendEntriesAsync(heartbeat), () -> true, "cannot apply the leader's commit index");
@@ -271,9 +266,9 @@ public final class SerialFollower extends ForwardingServer {
     }
 
     /**
-     * Leaves the leader's configuration out of all pieces of a snapshot but the last, and out of that when the snapshot is
-     * not needed. Ratis takes the configuration at once, even from a leader of the past. Until the snapshot is here the
-     * follower has its own configuration.
+     * Strips the leader's configuration from every chunk except the last chunk of a needed snapshot. Ratis adopts it
+     * immediately, even from a stale leader, but the follower must keep its own configuration until the snapshot is
+     * complete.
      */
     private InstallSnapshotRequestProto withConfigurationAtEnd(InstallSnapshotRequestProto request) throws IOException {
         RaftServer.Division division = division(request.getServerRequest());
@@ -286,7 +281,7 @@ public final class SerialFollower extends ForwardingServer {
                 : request.toBuilder().clearLastRaftConfigurationLogEntryProto().build();
     }
 
-    /** Waits as long as {@code isWanted}, and for the patience at most. */
+    /** Waits for the future; throws if {@code isWanted} becomes false or the timeout elapses. */
     private void await(CompletableFuture<?> future, BooleanSupplier isWanted, String problem) throws IOException {
         long end = end();
         while (!future.isDone()) {
@@ -304,7 +299,7 @@ public final class SerialFollower extends ForwardingServer {
         try {
             future.get(PAUSE.toMillis(), TimeUnit.MILLISECONDS);
         } catch (ExecutionException | TimeoutException e) {
-            return; // The caller looks itself.
+            return; // The caller checks the future's state.
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException(problem);

@@ -30,8 +30,8 @@ import org.apache.ratis.statemachine.impl.SingleFileSnapshotInfo;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The snapshots of this member, each a file {@code TERM-INDEX.snap} in hex. A snapshot has another name until it is whole and
- * on the disk. Thread-safe.
+ * This member's snapshot files, named {@code TERM-INDEX.snap} in hex. A snapshot is moved into place only when it is
+ * complete and synced. Thread-safe.
  */
 public final class SnapshotFiles implements StateMachineStorage {
     private static final String UNFINISHED = ".tmp";
@@ -42,15 +42,16 @@ public final class SnapshotFiles implements StateMachineStorage {
     private final int kept;
 
     /**
-     * The newest snapshot, which each turn of Ratis' log appenders asks for; empty when there is none. Null before the first
-     * look, and while a leader's snapshot may be replacing ours: then the folder tells.
+     * Caches the newest snapshot, which Ratis's log appenders query on every iteration; empty if there is none. Null,
+     * meaning that the directory must be listed, before the first read and while a leader's snapshot is being
+     * installed.
      */
     private final AtomicReference<@Nullable Optional<SingleFileSnapshotInfo>> known = new AtomicReference<>();
 
     /**
-     * Makes the folders when they are missing, and deletes what an earlier life left unfinished.
+     * Creates missing directories and deletes incomplete files from an earlier run.
      *
-     * @param kept how many of the newest snapshots stay when another one is written
+     * @param kept the number of snapshots to retain
      */
     public SnapshotFiles(Path folder, int kept) throws IOException {
         if (kept < 1) {
@@ -64,7 +65,7 @@ public final class SnapshotFiles implements StateMachineStorage {
         for (Path ours : aside) {
             restoreFrom(ours);
         }
-        newest(); // Forces it: what a life before wrote may not be on the disk.
+        newest(); // Syncs the snapshot, which the previous run may not have done.
         for (Path ours : aside) {
             Folders.delete(ours);
         }
@@ -73,8 +74,8 @@ public final class SnapshotFiles implements StateMachineStorage {
     }
 
     /**
-     * The folders {@code snap.tmpDATE}, the oldest first. Ratis moves our snapshots there while it puts a leader's in their
-     * place.
+     * Returns the {@code snap.tmpDATE} directories, oldest first. Ratis moves the local snapshots there while it
+     * installs a leader's snapshot.
      */
     private List<Path> aside() throws IOException {
         Pattern name = Pattern.compile(Pattern.quote(folder.getFileName() + UNFINISHED) + "\\d{8}-\\d{6}_\\d{3}");
@@ -87,8 +88,8 @@ public final class SnapshotFiles implements StateMachineStorage {
     }
 
     /**
-     * Puts our snapshots back after a kill between Ratis' two renames, when ours are aside and the leader's is not in their
-     * place yet.
+     * Restores the newest local snapshot after a crash between Ratis's two renames, before the leader's snapshot was in
+     * place.
      */
     private void restoreFrom(Path aside) throws IOException {
         Optional<Found> ours = found(aside).stream().findFirst();
@@ -101,10 +102,10 @@ public final class SnapshotFiles implements StateMachineStorage {
     }
 
     /**
-     * Writes a snapshot, forces it to the disk, and deletes the oldest ones. Fails while Ratis puts a leader's snapshot in
-     * the place of ours: if this made the folder, Ratis could not, and this member would never get that snapshot.
+     * Writes and syncs a snapshot, and deletes the oldest ones. Fails while Ratis is swapping in a leader's snapshot,
+     * because recreating the directory would break that installation.
      *
-     * @return its file
+     * @return the snapshot file
      */
     public synchronized Path write(Applied applied) throws IOException {
         Optional<SingleFileSnapshotInfo> before = known.get();
@@ -121,7 +122,7 @@ public final class SnapshotFiles implements StateMachineStorage {
         return whole;
     }
 
-    /** Forces a leader's snapshot to the disk; to be called when it has arrived whole, before it replaces ours. */
+    /** Syncs a snapshot from the leader. Must be called after it is fully received and before it is installed. */
     public void forceArrived() throws IOException {
         known.set(null);
         IncomingSnapshots.force(unfinished);
@@ -130,9 +131,8 @@ public final class SnapshotFiles implements StateMachineStorage {
     /**
      * Reads the newest snapshot.
      *
-     * @param heap the memory that it must fit into
-     * @throws CorruptDataException if it is damaged: the log before it is gone, so there is no way on from here
-     * @throws NoRoomException if there is no room for its keys
+     * @throws CorruptDataException if it is corrupt, which is unrecoverable because the preceding log has been purged
+     * @throws NoRoomException if its keys do not fit in the heap
      */
     public Optional<Applied> readNewest(Heap heap) throws IOException {
         Optional<Found> newest = newest();
@@ -150,8 +150,8 @@ public final class SnapshotFiles implements StateMachineStorage {
     }
 
     /**
-     * The newest snapshot, which is on the disk. Ratis also asks for it, in {@code RaftLog.onSnapshotInstalled}, when a
-     * leader's snapshot is in place, before it deletes the log behind it.
+     * Returns the newest snapshot, which is guaranteed to be synced. Ratis also calls this from {@code
+     * RaftLog.onSnapshotInstalled}, before it deletes the log that a leader's snapshot supersedes.
      */
     @Override
     public @Nullable SingleFileSnapshotInfo getLatestSnapshot() {
@@ -163,7 +163,7 @@ public final class SnapshotFiles implements StateMachineStorage {
         }
     }
 
-    /** The last entry in the newest one, {@link TermIndex#INITIAL_VALUE} when there is none. */
+    /** Returns the last entry of the newest snapshot, or {@link TermIndex#INITIAL_VALUE} if there is none. */
     public TermIndex newestEntry() throws IOException {
         return newest().map(Found::at).orElse(TermIndex.INITIAL_VALUE);
     }
@@ -176,7 +176,7 @@ public final class SnapshotFiles implements StateMachineStorage {
                 AtomicFile.force(folder);
                 AtomicFile.force(folder.resolveSibling("."));
             } catch (NoSuchFileException e) {
-                // A leader's snapshot is just taking its place; Ratis asks again afterwards.
+                // A leader's snapshot is replacing the file; Ratis will ask again.
             }
         }
         return newest;

@@ -13,23 +13,18 @@ import java.util.Properties;
 import org.apache.ratis.server.RaftServer;
 
 /**
- * The file {@code raft-meta}, in which Ratis keeps the member's term and its vote in that term. A member that forgets them
- * could vote twice in a term (Raft paper, figure 2: persistent state). Ratis forces the file, but not the folder in which it
- * renames it, so a power cut may bring an older one back.
+ * The {@code raft-meta} file, in which Ratis stores the current term and vote. A member that loses them could vote
+ * twice in a term (Raft paper, figure 2: persistent state). Ratis syncs the file but not its directory after the
+ * rename, so a power failure may restore an older version.
  */
 final class TermFile {
     private final Path file;
 
-    /**
-     * The file of a member.
-     *
-     * @param folder the folder of the log; need not exist
-     */
+    /** Locates the file in a log directory, which need not exist. */
     TermFile(Path folder) {
         this.file = folder.resolve("raft-meta");
     }
 
-    /** The file of a member that runs. */
     static TermFile of(RaftServer.Division division) {
         return new TermFile(
                 division.getRaftStorage().getStorageDir().getCurrentDir().toPath());
@@ -40,18 +35,17 @@ final class TermFile {
         return Files.exists(file);
     }
 
-    /** Returns when the renamed file is on the disk. */
+    /** Syncs the directory, which makes the rename durable. */
     void force() throws IOException {
         AtomicFile.force(file.resolveSibling("."));
     }
 
     /**
-     * Raises the term to that of the log, if the file is older; to be called before Ratis reads it. The sender of an entry
-     * was elected in the entry's term, perhaps by this member, so this member votes for nobody else in that term.
+     * Raises a stale term to the log's last term; must be called before Ratis reads the file. This member may already
+     * have voted in that term, so it records a vote for itself to prevent a second vote.
      *
-     * @param term of the last entry that the member has
-     * @param self the member
-     * @return whether the file was older
+     * @param term the term of the member's last entry
+     * @return whether the file was stale
      */
     boolean catchUp(long term, MemberId self) throws IOException {
         if (!Files.isDirectory(file.resolveSibling(".")) || knownTerm() >= term) {
@@ -64,7 +58,7 @@ final class TermFile {
         return true;
     }
 
-    /** The term in the file. A damaged file counts as new: Ratis refuses it with a message. */
+    /** Returns the stored term. A corrupt file counts as up to date, so that Ratis reports it. */
     private long knownTerm() throws IOException {
         if (!exists()) {
             return 0;

@@ -1,7 +1,4 @@
-/**
- * The files in which a member keeps its log, its term and its snapshots, and the order in which it writes to them what
- * others send.
- */
+/** Storage and crash recovery for the Raft log, term and snapshots, and ordering of the writes that peers request. */
 @NullMarked
 package io.e3fx.node.raft.log;
 

@@ -4,9 +4,9 @@ import io.e3fx.node.cluster.MemberId;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Keeps a member from standing for election while it has no vote of its own. Ratis ends a server that stands for election and
- * is not in its configuration. A member that was just added, or is being removed, must still run and vote for others, or
- * these may lack one vote for ever. Confined to the members' thread, but for {@link #isClosed()}.
+ * Prevents a member from campaigning while it is not a voter. Ratis shuts down a server that campaigns without being in
+ * its configuration, but a member that is being added or removed must keep running and granting votes, or the others
+ * may never reach a quorum. Confined to the membership thread, except for {@link #isClosed()}.
  */
 final class ElectionGate {
     private final MemberId self;
@@ -18,40 +18,37 @@ final class ElectionGate {
 
     /** What the gate needs from Ratis. */
     interface Ratis {
-        /** The voters of this moment. */
         VoterConfiguration configuration();
 
         /** Whether the configuration comes from the log, and is not the one that this member assumes at its first start. */
         boolean isConfigurationFromLog();
 
-        /** Lets this member stand for election or not. Fails while Ratis does not take part yet, or no longer. */
+        /** Pauses or resumes elections on this member. Fails unless Ratis is running. */
         CompletableFuture<Void> setElections(Position position);
     }
 
-    /** Whether this member may stand for election. */
+    /** Whether this member may campaign. */
     enum Position {
         OPEN,
         CLOSED
     }
 
     /**
-     * Creates it.
+     * Creates a gate.
      *
-     * @param self this member
-     * @param ratis hears of each change
      * @param first the position until a configuration is known
      */
     ElectionGate(MemberId self, Ratis ratis, Position first) {
         this.self = self;
         this.ratis = ratis;
         this.position = first;
-        // Ratis begins with the gate open.
+        // Ratis starts with elections enabled.
         this.isToldOf = first == Position.OPEN;
     }
 
     /**
-     * Whether this member may not ask for votes. Ratis takes part before it can be told so, so the transport holds such
-     * requests back. Thread-safe.
+     * Whether this member must not request votes. Ratis starts before its elections can be paused, so the transport
+     * also checks this. Thread-safe.
      */
     boolean isClosed() {
         return position == Position.CLOSED;
@@ -63,7 +60,7 @@ final class ElectionGate {
         isToldOf = true;
     }
 
-    /** Looks at the configuration, and tells Ratis when the position has changed. */
+    /** Checks the configuration, and pauses or resumes elections in Ratis as needed. */
     void tick() {
         Position wanted = wanted();
         if (wanted != position) {

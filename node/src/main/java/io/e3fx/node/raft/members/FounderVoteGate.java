@@ -7,9 +7,8 @@ import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
 /**
- * Keeps a founder from voting until enough other founders have written down the number of its data directory. A founder that
- * has lost its directory has forgotten its votes; the others know it by the new number, and it cannot vote a second time.
- * Thread-safe.
+ * Prevents an initial member from voting until enough other initial members have persisted its data directory ID. If it
+ * later loses the directory, and with it its votes, they detect the new ID and stop it from voting twice. Thread-safe.
  */
 final class FounderVoteGate {
     private final MemberId self;
@@ -20,12 +19,10 @@ final class FounderVoteGate {
     private volatile boolean isDone;
 
     /**
-     * Begins to wait now.
+     * Creates the gate and starts its timer.
      *
-     * @param self this member
-     * @param isAcceptedBy whether another member has written the number down
-     * @param patience how long to wait for all others; then a majority is enough
-     * @param nanoTime the time
+     * @param isAcceptedBy whether a peer has persisted this member's data directory ID
+     * @param patience how long to wait for all peers before a majority suffices
      */
     FounderVoteGate(MemberId self, Predicate<MemberId> isAcceptedBy, Duration patience, LongSupplier nanoTime) {
         this.self = self;
@@ -36,9 +33,9 @@ final class FounderVoteGate {
     }
 
     /**
-     * Whether this member may vote. A member that may vote once may vote for ever.
+     * Whether this member may vote. Once true, the result stays true.
      *
-     * @param members all that there are
+     * @param members all members of the cluster
      */
     boolean isDone(Set<MemberId> members) {
         if (!isDone) {

@@ -23,8 +23,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Introduces this member to all others, again and again. An answer shows that a member is reachable and is the one that it
- * should be, and says how it sees this member. Thread-safe; nothing here blocks.
+ * Performs periodic handshakes with all peers. A response confirms that the peer is reachable and has the expected
+ * identity, and reports how it sees this member. Thread-safe and non-blocking.
  */
 final class Introductions {
     private final RaftSettings.Self self;
@@ -35,12 +35,12 @@ final class Introductions {
     private final Map<MemberId, Contact> contacts = new ConcurrentHashMap<>();
     private final long beganNanos;
 
-    /** Until when introductions come more often, because a caller waits for the answers of all. */
+    /** The end of the period of more frequent handshakes, during which a caller awaits responses from all peers. */
     private volatile long hurryUntilNanos;
 
     /** Calls another member. */
     interface Caller {
-        /** Completes with its answer, or fails when it does not come in time. */
+        /** Completes with the peer's response, or fails on timeout. */
         CompletableFuture<View> introduce(MemberId to, Introduction introduction);
     }
 
@@ -88,7 +88,7 @@ final class Introductions {
         });
     }
 
-    /** Calls a member. A call that cannot begin counts as one without an answer: the next one may do better. */
+    /** Calls a peer. A failure to start the call counts as a missing response, since the next attempt may succeed. */
     private CompletableFuture<View> introduce(MemberId other, Introduction introduction) {
         try {
             return caller.introduce(other, introduction);
@@ -97,16 +97,16 @@ final class Introductions {
         }
     }
 
-    /** Fetches answers more often for a while. */
+    /** Temporarily shortens the handshake interval. */
     void hurry() {
         hurryUntilNanos = nanoTime.getAsLong() + pace.hurry().toNanos();
     }
 
     /**
-     * Asks all members anew.
+     * Schedules an immediate handshake with every peer.
      *
-     * @return completes when each has answered, or failed to answer, a call that began after this one; in the time of a call
-     *     or two
+     * @return a future that completes when a new handshake with each peer has succeeded or failed, which takes at most
+     *     two calls
      */
     CompletableFuture<Void> askAnew() {
         return CompletableFuture.allOf(
@@ -114,10 +114,10 @@ final class Introductions {
     }
 
     /**
-     * Notes that a member has introduced itself. If that member did not answer before, or has not accepted this one, this
-     * member calls it with the next tick; else at its usual time, or the two would call each other with each tick.
+     * Records an incoming handshake. The peer is called back on the next tick only if it was unreachable or has not
+     * accepted this member; otherwise the two would call each other on every tick.
      *
-     * @return whether the member did not answer before
+     * @return whether the peer was unreachable
      */
     boolean heardFrom(MemberId other) {
         Contact contact = contacts.get(other);
@@ -131,14 +131,17 @@ final class Introductions {
         return isNew;
     }
 
-    /** The newest answers, of the members that answered last time. */
+    /** Returns the responses of the peers whose last handshake succeeded. */
     List<View> views() {
         return contacts.values().stream()
                 .flatMap(contact -> contact.view().stream())
                 .toList();
     }
 
-    /** The newest data format that these members and this one know; empty while one of them has not told its own. */
+    /**
+     * Returns the newest data format supported by this member and all given members; empty until each has reported its
+     * own.
+     */
     Optional<DataFormat> newestOf(Collection<MemberId> members) {
         int least = DataFormat.NEWEST.number();
         for (MemberId member : members) {
@@ -151,26 +154,24 @@ final class Introductions {
         return Optional.of(DataFormat.of(least));
     }
 
-    /** The data directory of a member that answered last time. */
+    /** Returns a peer's data directory ID, if its last handshake succeeded. */
     Optional<DataId> dataOf(MemberId other) {
         return Optional.ofNullable(contacts.get(other)).flatMap(Contact::view).map(View::data);
     }
 
-    /** Whether a member has answered each time for so long. */
+    /** Whether a peer has responded to every handshake for at least {@code duration}. */
     boolean isConnectedFor(MemberId other, Duration duration) {
         Contact contact = contacts.get(other);
         return contact != null && contact.isConnectedFor(nanoTime.getAsLong(), duration);
     }
 
-    /**
-     * Whether a member has ever said in this life that this member, with this data directory, is welcome or unknown to it.
-     */
+    /** Whether, since this process started, the peer has responded to a handshake with WELCOME or UNKNOWN. */
     boolean isAcceptedBy(MemberId other) {
         Contact contact = contacts.get(other);
         return contact != null && contact.hasAccepted();
     }
 
-    /** Whether a member has accepted this one, and said last time that it does not lead. */
+    /** Whether a peer has accepted this member and last reported that it is not the leader. */
     boolean isFollower(MemberId other) {
         return isAcceptedBy(other)
                 && Optional.ofNullable(contacts.get(other))
@@ -188,12 +189,15 @@ final class Introductions {
         private long connectedSinceNanos;
         private boolean hasAccepted;
 
-        /** Completes with the end of the next call, after the one under way. */
+        /** Completes when the next call finishes, not counting a call already in flight. */
         private CompletableFuture<Void> next = new CompletableFuture<>();
 
         private CompletableFuture<Void> current = new CompletableFuture<>();
 
-        /** True once, when a call is due; {@link #answered} must hear of its answer. */
+        /**
+         * Returns true, and marks a call as in flight, if one is due. The result must then be passed to {@link
+         * #answered}.
+         */
         synchronized boolean isDue(long now, Duration interval) {
             if (isCalling || (!isDue && now - calledNanos < interval.toNanos())) {
                 return false;

@@ -23,8 +23,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The newest membership that this member has ever seen, kept in a file beside the log. A member that starts cannot apply its
- * log before it finds a leader; the file tells where members are that have moved. Thread-safe.
+ * The latest membership that this member has seen, stored in a file next to the log. A starting member cannot apply its
+ * log until it finds a leader, so it needs this file to reach peers whose URLs have changed. Thread-safe.
  */
 public final class KnownMembers {
     private static final Logger log = LoggerFactory.getLogger(KnownMembers.class);
@@ -38,11 +38,10 @@ public final class KnownMembers {
     private volatile boolean isSaved = true;
 
     /**
-     * Reads the file, if there is one.
+     * Loads the file if it exists.
      *
-     * @param founders the membership while there is no file
-     * @param file where it is kept
-     * @param changed hears of each new membership, on the thread that brings it: must not block
+     * @param founders the membership to use if there is no file
+     * @param changed notified of each new membership, on the updating thread; must not block
      */
     public KnownMembers(Founders founders, Path file, Consumer<Membership> changed) throws IOException {
         this.founders = founders;
@@ -65,19 +64,17 @@ public final class KnownMembers {
         return new ClusterInfo(founders, founding, 0, founding.byId().keySet(), Map.of());
     }
 
-    /** The newest membership. */
     public Membership membership() {
         return newest.membership();
     }
 
-    /** All that this member knows of the cluster. */
     public ClusterInfo newest() {
         return newest;
     }
 
     /**
-     * Whether the cluster has this data directory on record as the one that the member votes from. It had, too, when this
-     * directory tells of the member's removal; the last vote of a removed member may be needed for just that.
+     * Whether the cluster has registered this member's data directory. Also true if the directory records the member's
+     * own removal, because its vote may be needed to complete that removal.
      */
     boolean isAdmitted(RaftSettings.Self self) {
         Membership known = membership();
@@ -88,9 +85,7 @@ public final class KnownMembers {
                         .isPresent();
     }
 
-    /**
-     * Takes the membership of an applied state, unless this member knows a newer one, as while it applies an old log again.
-     */
+    /** Adopts the membership of an applied state, unless a newer one is known, as during log replay. */
     synchronized void learn(Applied applied) {
         Membership membership = applied.state().membership();
         if (applied.raftIndex() < newest.raftIndex()) {
@@ -104,7 +99,7 @@ public final class KnownMembers {
         }
     }
 
-    /** Takes the voters of this moment. */
+    /** Records the current voters. */
     synchronized void learn(Set<MemberId> voters) {
         if (!voters.isEmpty() && !voters.equals(newest.voters())) {
             newest = new ClusterInfo(founders, newest.membership(), newest.raftIndex(), voters, newest.met());
@@ -112,10 +107,7 @@ public final class KnownMembers {
         }
     }
 
-    /**
-     * The data directory from which a member votes, or may have voted: the one on record, or else the one that it has
-     * introduced itself with.
-     */
+    /** Returns a member's registered data directory ID, or else the ID from its first handshake. */
     public Optional<DataId> dataOf(MemberId member) {
         ClusterInfo known = newest;
         return known.membership()
@@ -124,7 +116,7 @@ public final class KnownMembers {
                 .or(() -> Optional.ofNullable(known.met().get(member)));
     }
 
-    /** Whether this founder's data directory is not written down anywhere yet. */
+    /** Whether this is an initial member whose data directory ID has not been recorded yet. */
     boolean isToBeMet(MemberId member) {
         return founding.member(member).isPresent()
                 && newest.membership().member(member).isPresent()
@@ -132,10 +124,8 @@ public final class KnownMembers {
     }
 
     /**
-     * Writes down the data directory of a founder, if it is not known yet. It is on the disk when this returns. There are as
-     * many as founders. Blocks.
-     *
-     * @throws IOException when it could not be written
+     * Records an initial member's data directory ID unless it is already known, and blocks until it is durable. At most
+     * one ID is stored per initial member.
      */
     synchronized void meet(MemberId member, DataId data) throws IOException {
         if (!isToBeMet(member)) {

@@ -3,17 +3,16 @@ package io.e3fx.node.raft.members;
 import java.time.Duration;
 
 /**
- * The bounds of the membership.
+ * Timing limits for membership management.
  *
- * @param tick between two looks at it
- * @param introductions how often members introduce themselves
- * @param voters how long a change of the voters may take
- * @param health how long all members must have been connected before a change: 5 s, as etcd's
- * @param founding how long a founder waits for the others to write down its data directory, before a majority of them is
- *     enough: an introduction takes milliseconds, and founders that are started together run within three seconds
- * @param leave how long a removed member stays after it has lost its vote, to answer the request for its removal: 1 s, as
- *     etcd's
- * @param lastLook how long the end of this member waits for the look under way, which may be writing a small file
+ * @param tick the interval between membership checks
+ * @param introductions the handshake intervals
+ * @param voters the timeouts for voter changes
+ * @param health how long all members must have been connected before a change: 5 s, as in etcd
+ * @param founding how long an initial member waits for all peers to record its data directory before a majority
+ *     suffices; a handshake takes milliseconds, and members started together are up within three seconds
+ * @param leave how long a removed member keeps running to respond to the removal request: 1 s, as in etcd
+ * @param lastLook how long shutdown waits for a running check, which may be writing a small file
  */
 public record MembershipLimits(
         Duration tick,
@@ -23,7 +22,6 @@ public record MembershipLimits(
         Duration founding,
         Duration leave,
         Duration lastLook) {
-    /** Those of a member in use. */
     public static final MembershipLimits DEFAULT = new MembershipLimits(
             Duration.ofMillis(100),
             Pace.DEFAULT,
@@ -34,23 +32,24 @@ public record MembershipLimits(
             Duration.ofSeconds(1));
 
     /**
-     * How often members introduce themselves.
+     * The intervals between handshakes with a peer.
      *
-     * @param usual between two introductions to the same member
-     * @param hurried the same while a caller waits for the answers, and at first to members that have not accepted this one
-     * @param hurry how long that lasts
+     * @param usual the normal interval
+     * @param hurried the interval while a caller awaits responses, and at startup for peers that have not accepted this
+     *     member
+     * @param hurry how long the shorter interval applies
      */
     public record Pace(Duration usual, Duration hurried, Duration hurry) {
         static final Pace DEFAULT = new Pace(Duration.ofSeconds(1), Duration.ofMillis(50), Duration.ofSeconds(10));
     }
 
     /**
-     * How long a change of the voters may take.
+     * The timeouts for voter changes.
      *
-     * @param nudge a change that takes longer gets another entry, because Ratis learns from entries alone how far a newcomer
-     *     is
-     * @param change a change that takes longer while another one waits is given up
-     * @param pause before a failed step is tried again, and before a voter counts as forgotten
+     * @param nudge the delay before an extra entry is appended, because Ratis tracks a new member's progress only
+     *     through entries
+     * @param change the time after which a change is abandoned if another is waiting
+     * @param pause the delay before a failed step is retried, and before replication to a voter counts as stalled
      */
     public record Patience(Duration nudge, Duration change, Duration pause) {
         static final Patience DEFAULT =

@@ -43,8 +43,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps this member in touch with the others: introduces it to them, answers their introductions, lets the voters follow the
- * membership while it leads, and ends it when it was removed. Owns the members' thread. Thread-safe.
+ * Exchanges handshakes with the peers, reconciles the voters with the membership while this member is the leader, and
+ * stops this member once it is removed. Owns the membership thread. Thread-safe.
  */
 public final class MembershipMonitor implements PeerCallHandler.Host, AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(MembershipMonitor.class);
@@ -58,14 +58,14 @@ public final class MembershipMonitor implements PeerCallHandler.Host, AutoClosea
     private final ElectionGate gate;
     private final FounderVoteGate voteGate;
 
-    /** The wait of the member that stands for election first; empty for all others. */
+    /** Present only on the member that campaigns first. */
     private final Optional<StartupQuorum> startupQuorum;
 
     private final MembershipRequests requests;
     private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().daemon().name("members").factory());
 
-    /** The members that were removed and have no vote: their messages are old, or would begin elections. */
+    /** Removed members that are no longer voters. Their messages are stale or would trigger elections. */
     private volatile Set<MemberId> outsiders = Set.of();
 
     private CompletableFuture<?> raising = CompletableFuture.completedFuture(null);
@@ -76,14 +76,10 @@ public final class MembershipMonitor implements PeerCallHandler.Host, AutoClosea
     private boolean isLeaving;
 
     /**
-     * What the monitor works with.
+     * The monitor's dependencies.
      *
-     * @param consensus takes proposals
-     * @param known who the members are
-     * @param links calls to them
-     * @param control of Ratis
-     * @param handOver makes one of these voters leader instead of this member
-     * @param clock stamps proposals
+     * @param handOver transfers leadership to one of the given voters
+     * @param clock timestamps proposals
      */
     public record Parts(
             Consensus consensus,
@@ -94,12 +90,9 @@ public final class MembershipMonitor implements PeerCallHandler.Host, AutoClosea
             InstantSource clock) {}
 
     /**
-     * Creates it; it does nothing before {@link #start}.
+     * Creates a monitor that is idle until {@link #start}.
      *
-     * @param settings this member's part
-     * @param limits the bounds
-     * @param parts what the monitor works with
-     * @param terminationListener hears when this member was removed, or is not who it says
+     * @param terminationListener notified if this member is removed or its data directory is rejected
      */
     public MembershipMonitor(
             RaftSettings settings, MembershipLimits limits, Parts parts, TerminationListener terminationListener) {
@@ -140,8 +133,8 @@ public final class MembershipMonitor implements PeerCallHandler.Host, AutoClosea
     }
 
     /**
-     * The wait for the others before the first election. It does not count a leader: while there is one, no member should
-     * stand.
+     * Creates the wait before the first election. Only followers count, because no member should campaign while there
+     * is a leader.
      */
     private StartupQuorum startupQuorum(RaftSettings.Timing timing) {
         return new StartupQuorum(
@@ -151,7 +144,10 @@ public final class MembershipMonitor implements PeerCallHandler.Host, AutoClosea
                 System::nanoTime);
     }
 
-    /** Begins, once Ratis runs. All looks are on a thread of their own, which may end with the first of them. */
+    /**
+     * Starts the periodic checks; Ratis must be running. They run on a dedicated thread, which even the first check may
+     * shut down.
+     */
     public void start() {
         if (parts.control().assumeFollowerRole()) {
             gate.markClosed();
@@ -160,7 +156,7 @@ public final class MembershipMonitor implements PeerCallHandler.Host, AutoClosea
         isStarted = true;
     }
 
-    /** Ends the thread, and keeps what it has not looked at yet: after the next start this member finds the others by it. */
+    /** Stops the thread and saves the latest membership, which this member needs to find its peers after a restart. */
     @Override
     public void close() {
         WriterShutdown.of(thread, limits.lastLook());
@@ -182,7 +178,7 @@ public final class MembershipMonitor implements PeerCallHandler.Host, AutoClosea
                 .map(all -> all.isDone(parts.known().newest().voters()))
                 .orElse(true);
         if (!mayVote() || !isComplete) {
-            // A candidacy that has ended must not wait: Ratis waits for this answer.
+            // Do not delay a candidacy that has ended: Ratis is blocked on this result.
             return startupQuorum.isPresent() && parts.control().isCandidate()
                     ? VoteRequests.Standing.HELD_BACK
                     : VoteRequests.Standing.REFUSED;
@@ -207,7 +203,6 @@ public final class MembershipMonitor implements PeerCallHandler.Host, AutoClosea
         return parts.known().membership().byId().keySet();
     }
 
-    /** Takes changes of the membership. */
     public MembershipChanges requests() {
         return requests;
     }
@@ -216,7 +211,7 @@ public final class MembershipMonitor implements PeerCallHandler.Host, AutoClosea
         try {
             look();
         } catch (RuntimeException e) {
-            // The thread must go on, or no vote would ever follow the membership again.
+            // The thread must keep running, or the voters would never be reconciled again.
             log.warn("membership monitoring failed", e);
         }
     }
@@ -259,7 +254,10 @@ public final class MembershipMonitor implements PeerCallHandler.Host, AutoClosea
         }
     }
 
-    /** Whether the cluster has this data format, or all members know it. Members that have never started will know it. */
+    /**
+     * Whether the cluster uses this data format or all members support it. Members that have never started are assumed
+     * to support it.
+     */
     public boolean supports(DataFormat format) {
         State state = parts.consensus().applied().state();
         if (state.format().compareTo(format) >= 0) {
@@ -305,7 +303,7 @@ public final class MembershipMonitor implements PeerCallHandler.Host, AutoClosea
         return self.member();
     }
 
-    /** Up to date also between two looks: a member may start as soon as its addition is answered. */
+    /** Refreshes the info first, because a new member may start as soon as its addition is acknowledged. */
     @Override
     public ClusterInfo known() {
         parts.known().learn(parts.consensus().applied());
@@ -335,8 +333,8 @@ public final class MembershipMonitor implements PeerCallHandler.Host, AutoClosea
     }
 
     /**
-     * Notes a call of another member. When that member did not answer before, this one introduces itself at once, because
-     * members that start together wait for that.
+     * Records a call from a peer. A previously unreachable peer gets an immediate handshake, because members that start
+     * together wait for it.
      */
     private void answer(MemberId caller) {
         if (!introductions.heardFrom(caller) || !isStarted) {
@@ -359,7 +357,10 @@ public final class MembershipMonitor implements PeerCallHandler.Host, AutoClosea
         }
     }
 
-    /** Writes down this member's own data directory, so that it waits for no other founder after a restart. */
+    /**
+     * Persists this member's own data directory ID, so that it need not wait for the other initial members after a
+     * restart.
+     */
     private void noteSelf() {
         try {
             parts.known().meet(self.member(), self.data());
@@ -374,7 +375,7 @@ public final class MembershipMonitor implements PeerCallHandler.Host, AutoClosea
         Verdict verdict = verdict(parts.known(), introduction);
         boolean isBehind = verdict == Verdict.REMOVED && votes.raftIndex() < known.raftIndex();
         if (!votes.leads()) {
-            // A promotion asks for the progress of this moment, not that of the last look.
+            // A promotion needs the current progress, not that of the last tick.
             votes = votes.withRaftIndex(parts.consensus().applied().raftIndex());
         }
         return new View(
@@ -382,8 +383,7 @@ public final class MembershipMonitor implements PeerCallHandler.Host, AutoClosea
                 self.data(),
                 DataFormat.NEWEST.number(),
                 verdict,
-                // A removed member believes a leader alone, and only one that has applied the
-                // removal.
+                // A removed member may only trust a leader that has applied the removal.
                 isBehind ? votes.asFollower() : votes);
     }
 
@@ -405,7 +405,7 @@ public final class MembershipMonitor implements PeerCallHandler.Host, AutoClosea
             return Optional.of("member " + sender + " was removed");
         }
         if (isOnlyVoter()) {
-            // After --force-new-cluster the old cluster may have members of which this one has never heard.
+            // After --force-new-cluster, the old cluster may have members unknown to this one.
             return Optional.of("this member is the only voter");
         }
         if (isAdmitted || (mayVote() && introductions.isAcceptedBy(sender))) {
@@ -413,21 +413,22 @@ public final class MembershipMonitor implements PeerCallHandler.Host, AutoClosea
         }
         boolean isKnown = parts.known().membership().member(sender).isPresent();
         if (!isKnown && self.entry() == RaftSettings.Entry.JOINED) {
-            return Optional.empty(); // This member asked when it joined.
+            return Optional.empty(); // This member's data directory was checked when it joined.
         }
-        // A data directory that is not on record may have forgotten its votes.
+        // A member with an unregistered data directory may have lost its votes.
         var _ = introductions.heardFrom(sender);
         return Optional.of("the peer handshake is not complete yet");
     }
 
-    /** No other member can then be a leader or a candidate. Looks at Ratis only if the last look suggests it. */
+    /**
+     * If true, no other member can be a leader or candidate. Queries Ratis only if the last tick saw a single voter.
+     */
     private boolean isOnlyVoter() {
         return parts.known().newest().voters().size() == 1
                 && parts.control().isConfigurationFromLog()
                 && parts.control().configuration().all().equals(Set.of(self.member()));
     }
 
-    /** The cluster, as the reconciler of the voters sees it. */
     private final class ClusterOfKeeper implements VoterReconciler.Cluster {
         @Override
         public Applied applied() {
@@ -451,7 +452,6 @@ public final class MembershipMonitor implements PeerCallHandler.Host, AutoClosea
         }
     }
 
-    /** The other members, as the checks of a request see them. */
     private final class ConnectionsOfRequests implements MembershipRequests.Connections {
         @Override
         public boolean isConnectedFor(MemberId member, Duration duration) {

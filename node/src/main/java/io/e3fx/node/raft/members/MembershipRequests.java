@@ -24,8 +24,8 @@ import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
 /**
- * Makes {@link MembershipChanges} through the log: first etcd's checks by the member that is asked, then the proposal, then, for
- * a removal, the wait until a leader has taken the vote. Thread-safe; nothing here blocks.
+ * Implements {@link MembershipChanges}: runs etcd's checks on the receiving member, proposes the change and, for a
+ * removal, waits until a leader has removed the voter. Thread-safe and non-blocking.
  */
 final class MembershipRequests implements MembershipChanges {
     private final MemberId self;
@@ -37,7 +37,7 @@ final class MembershipRequests implements MembershipChanges {
 
     /** The other members, as far as this one knows. */
     interface Connections {
-        /** Whether a member has answered each time for so long. */
+        /** Whether a peer has responded to every handshake for at least {@code duration}. */
         boolean isConnectedFor(MemberId member, Duration duration);
 
         /** The last entry that another member has applied; empty if it did not respond to the last call. */
@@ -46,22 +46,22 @@ final class MembershipRequests implements MembershipChanges {
         /** Whether all members can read this data format. */
         boolean supports(DataFormat format);
 
-        /** Asks all members anew; completes when this member knows each of them anew. */
+        /** Probes all peers; completes when each probe has succeeded or failed. */
         CompletableFuture<Void> askAnew();
 
-        /** Asks the other members more often for a while. */
+        /** Temporarily probes the peers more often. */
         void hurry();
 
-        /** How this member and those that answer see the votes. */
+        /** Returns the voter status as seen by this member and by each responding peer. */
         Collection<Votes> votes();
     }
 
     /**
-     * The rules.
+     * The settings for membership changes.
      *
-     * @param reconfiguration whether the quorum is protected
-     * @param health how long all members must have been connected: 5 s, as etcd's
-     * @param request how long a request may take
+     * @param reconfiguration whether changes that endanger the quorum are rejected
+     * @param health how long all members must have been connected: 5 s, as in etcd
+     * @param request the request timeout
      */
     record Rules(RaftSettings.Reconfiguration reconfiguration, Duration health, Duration request) {}
 
@@ -78,7 +78,7 @@ final class MembershipRequests implements MembershipChanges {
     public CompletableFuture<Optional<Membership.Problem>> request(Command.OfMembers change) {
         long deadline = nanoTime.getAsLong() + rules.request().toNanos();
         boolean isStrict = rules.reconfiguration() == RaftSettings.Reconfiguration.STRICT;
-        // A member that has just gone must not count as one that is there.
+        // A member that has just stopped must not count as connected.
         boolean isChecked =
                 change instanceof Command.PromoteMember || (isStrict && !(change instanceof Command.MoveMember));
         CompletableFuture<Void> asked = isChecked
@@ -117,7 +117,7 @@ final class MembershipRequests implements MembershipChanges {
                         : CompletableFuture.completedFuture(committed.outcome()));
     }
 
-    /** As in etcd, progress is checked first, also for a member that is no learner. */
+    /** As in etcd, progress is checked first, even if the member is not a learner. */
     private Optional<Membership.Problem> promotionProblem(Membership membership, MemberId member) {
         if (membership.member(member).isPresent() && !isInSync(member)) {
             return Optional.of(Membership.Problem.NO_LEARNER_IN_SYNC);
@@ -141,7 +141,7 @@ final class MembershipRequests implements MembershipChanges {
         boolean isStrict = rules.reconfiguration() == RaftSettings.Reconfiguration.STRICT;
         return switch (change) {
             case Command.AddMember _ -> isStrict ? refusalToAdd(membership) : Optional.empty();
-            // A learner does not change the quorum, once the voters are well.
+            // A learner does not affect the quorum, so only the voters' health is checked.
             case Command.AddLearner _ -> isStrict ? refusalWhileUnhealthy(membership) : Optional.empty();
             case Command.PromoteMember _ -> isStrict ? refusalToAdd(membership) : Optional.empty();
             case Command.MoveMember _ -> Optional.empty();
@@ -178,7 +178,7 @@ final class MembershipRequests implements MembershipChanges {
             return Optional.of("etcdserver: re-configuration failed due to not enough started members");
         }
         if (!member.equals(self) && !isThere(member)) {
-            return Optional.empty(); // It is no part of the working quorum.
+            return Optional.empty(); // An unreachable member is not part of the active quorum.
         }
         return connected(membership) - 1 >= quorum(membership.voters().size() - 1)
                 ? Optional.empty()
@@ -213,7 +213,7 @@ final class MembershipRequests implements MembershipChanges {
         return done;
     }
 
-    /** Completes the removals whose vote is gone. */
+    /** Completes each pending removal whose member is no longer a voter. */
     void tick() {
         if (removals.isEmpty()) {
             return;

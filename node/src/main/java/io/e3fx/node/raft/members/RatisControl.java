@@ -26,7 +26,7 @@ import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
 
-/** Reads and changes the voters and the elections of Ratis. Thread-safe; nothing here blocks. */
+/** Queries and controls Ratis's voter configuration and elections. Thread-safe and non-blocking. */
 public final class RatisControl implements VoterReconciler.Ratis, ElectionGate.Ratis {
     private final Supplier<RaftServer.Division> division;
     private final LogSenders senders;
@@ -35,11 +35,9 @@ public final class RatisControl implements VoterReconciler.Ratis, ElectionGate.R
     private final AtomicLong callIds = new AtomicLong();
 
     /**
-     * Creates it.
+     * Creates a controller.
      *
-     * @param division this member's part in Ratis
-     * @param senders what this member sends while it leads
-     * @param patience how long a leader may take to step down
+     * @param patience the timeout for a leader to step down
      */
     public RatisControl(Supplier<RaftServer.Division> division, LogSenders senders, Duration patience) {
         this.division = division;
@@ -63,7 +61,7 @@ public final class RatisControl implements VoterReconciler.Ratis, ElectionGate.R
 
     private static Set<MemberId> ids(Collection<RaftPeer> peers) {
         Set<MemberId> ids = new HashSet<>();
-        // No voter is left out: a majority of the others would be smaller.
+        // Never skip a voter, which would shrink the required majority.
         peers.forEach(peer -> ids.add(RatisPeers.memberId(peer.getId()).orElseThrow()));
         return ids;
     }
@@ -89,12 +87,10 @@ public final class RatisControl implements VoterReconciler.Ratis, ElectionGate.R
         return division.get().getRaftLog().getLastCommittedIndex();
     }
 
-    /** The term that this member is in. */
     public long term() {
         return division.get().getInfo().getCurrentTerm();
     }
 
-    /** Whether this member stands for election now. */
     boolean isCandidate() {
         return division.get().getInfo().isCandidate();
     }

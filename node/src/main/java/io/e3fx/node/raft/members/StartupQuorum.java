@@ -7,8 +7,8 @@ import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
 /**
- * Decides whether enough of the other members are there to begin an election after a start. An election that begins too early
- * is safe: it fails, and the next one comes after a timeout. Thread-safe.
+ * Decides whether enough peers are up to hold the first election after startup. A premature election is safe: it fails
+ * and is retried after a timeout. Thread-safe.
  */
 final class StartupQuorum {
     private final MemberId self;
@@ -18,20 +18,17 @@ final class StartupQuorum {
     private final long beganNanos;
 
     /**
-     * How long a member waits.
+     * The startup timeouts.
      *
-     * @param all for all others; then a majority is enough
-     * @param most at most; then it waits for nobody
+     * @param all how long to wait for all peers before a majority suffices
+     * @param most the maximum total wait
      */
     record Patience(Duration all, Duration most) {}
 
     /**
-     * Begins to wait now.
+     * Starts the wait.
      *
-     * @param self this member
-     * @param isMet whether another member has answered
-     * @param patience how long to wait
-     * @param nanoTime the time
+     * @param isMet whether a peer has responded
      */
     StartupQuorum(MemberId self, Predicate<MemberId> isMet, Patience patience, LongSupplier nanoTime) {
         this.self = self;
@@ -44,7 +41,7 @@ final class StartupQuorum {
     /**
      * Whether the wait is over.
      *
-     * @param voters all that have a vote, as far as this member knows
+     * @param voters all voters known to this member
      */
     boolean isDone(Set<MemberId> voters) {
         long waitedNanos = nanoTime.getAsLong() - beganNanos;

@@ -24,7 +24,7 @@ public record VoterConfiguration(
         return previous.isEmpty() && isCommitted;
     }
 
-    /** The voters before and after a change that is under way. */
+    /** Returns the union of the current and previous voters. */
     public Set<MemberId> all() {
         Set<MemberId> all = new HashSet<>(current);
         all.addAll(previous);

@@ -18,24 +18,20 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Lets Ratis' voters follow the membership, while this member leads. Each look starts from what is true now, so it does not
- * matter what an earlier leader left half done.
- *
+ * Reconciles Ratis's voters with the membership while this member is the leader. Each tick starts from the current
+ * state, so it also finishes changes that an earlier leader left incomplete.
  * <ul>
- *   <li>It adds or removes one voter at a time. Any majority of the voters before then shares a member with any majority
- *       after, also when a leader falls between the two entries that Ratis writes for a change: its successor goes on with
- *       the new voters alone.
- *   <li>It removes a voter that is no member first, unless no other is left. If that is this member, it hands the leadership
- *       over.
- *   <li>It gives a member a vote, or makes a learner a listener, when the member answers, when the cluster has its data
- *       directory on record, and when Ratis has brought it up to date.
- *   <li>It removes the listener of a promoted learner, and then adds the member like any other voter. Ratis can do both in
- *       one change, but a leader that is elected during that change fails to start.
- *   <li>It lets this leader step down when it no longer sends to a voter that answers. After sending to a voter failed, Ratis
- *       treats it as a newcomer, and gives it up with the next change that fails; only the next leader sends to it again.
- * </ul>
- *
- * Confined to the members' thread, but for {@link #votes()}.
+ * <li>Voters are added or removed one at a time, so old and new majorities always overlap. This holds even if a leader
+ *     fails between the two entries that Ratis writes per change, after which its successor uses only the new voters.
+ * <li>Voters that are no longer members are removed first, unless no voter would remain. If this member was removed, it
+ *     transfers leadership.
+ * <li>A member becomes a voter (a learner becomes a listener) once it responds, its data directory is registered, and
+ *     it has caught up.
+ * <li>A promoted learner is first removed as a listener and then added as a voter. Ratis can do both in one change, but
+ *     a leader elected during that change fails to start.
+ * <li>The leader steps down if it has stopped replicating to a reachable voter. After a replication failure Ratis
+ *     treats the voter as new and drops it with the next failed change; only a new leader resumes replication.
+ * </ul> Confined to the membership thread, except for {@link #votes()}.
  */
 final class VoterReconciler {
     private static final Logger log = LoggerFactory.getLogger(VoterReconciler.class);
@@ -54,13 +50,12 @@ final class VoterReconciler {
 
     /** What the reconciler needs from Ratis. */
     interface Ratis {
-        /** The voters of this moment. */
         VoterConfiguration configuration();
 
-        /** Brings a member up to date and gives it a vote. Completes when that is committed, or fails. */
+        /** Lets a member catch up and adds it as a voter. Completes when the change is committed. */
         CompletableFuture<Void> addVoter(Set<MemberId> to, ClusterMember newcomer);
 
-        /** Takes a vote. Completes when that is committed, or fails. */
+        /** Removes a voter. Completes when the change is committed. */
         CompletableFuture<Void> removeVoter(Set<MemberId> from, MemberId leaver);
 
         /** The members that receive the log without a vote. */
@@ -75,10 +70,7 @@ final class VoterReconciler {
         /** The members to which this one sends the log while it leads. */
         Set<MemberId> followers();
 
-        /**
-         * Gives the leadership up to the winner of the next election. That also takes back a change that does not come to an
-         * end.
-         */
+        /** Steps down as the leader, which also aborts a stuck configuration change. */
         CompletableFuture<Void> stepDown();
     }
 
@@ -86,13 +78,13 @@ final class VoterReconciler {
     interface Cluster {
         Applied applied();
 
-        /** The data directory of a member that answers right now. */
+        /** Returns a member's data directory ID if the member is reachable. */
         Optional<DataId> dataOf(MemberId member);
 
-        /** Puts a member's data directory on record; when it is there already, writes an entry that changes nothing. */
+        /** Registers a member's data directory. If it is already registered, the log entry is a no-op. */
         CompletableFuture<?> admit(MemberId member, DataId data);
 
-        /** Makes one of these voters leader. */
+        /** Transfers leadership to one of the given voters. */
         CompletableFuture<Void> handOver(Set<MemberId> candidates);
     }
 
@@ -105,14 +97,14 @@ final class VoterReconciler {
         this.nanoTime = nanoTime;
     }
 
-    /** The votes, as this member saw them at its last look. */
+    /** Returns the voter status as of the last tick. */
     Votes votes() {
         return votes;
     }
 
-    /** Looks once, and takes one step if there is something to do. */
+    /** Takes at most one reconciliation step. */
     void tick() {
-        // The state comes first: the votes that are published below are at least as new.
+        // Read the state first, so that the voters published below are at least as recent.
         Applied applied = cluster.applied();
         Membership membership = applied.state().membership();
         VoterConfiguration before = ratis.configuration();
@@ -124,7 +116,7 @@ final class VoterReconciler {
         } else {
             isForgetting = false;
         }
-        // A step that ends just now still counts.
+        // A step that has only just completed still counts.
         Optional<MemberId> newcomer = step == null ? Optional.empty() : step.newcomer;
         VoterConfiguration now = ratis.configuration();
         votes = new Votes(
@@ -153,7 +145,7 @@ final class VoterReconciler {
                             .filter(ClusterMember::isLearner)
                             .isEmpty())
                     .findAny();
-            // When none of the voters stays, another one has to come first.
+            // If no current voter would remain, a new one must be added first.
             if (!leaving.isEmpty() && !staying.isEmpty()) {
                 dismiss(configuration, leaving, staying);
             } else if (formerLearner.isPresent()) {
@@ -168,8 +160,8 @@ final class VoterReconciler {
     }
 
     /**
-     * Whether this leader no longer sends to a voter or learner that answers. It waits for a pause first, because the senders change a
-     * moment after the voters. A voter that is away misses nothing.
+     * Whether this leader has stopped replicating to a reachable voter or learner. Allows a grace period, because the
+     * senders are updated slightly after the configuration.
      */
     private boolean hasForgotten(VoterConfiguration configuration) {
         Set<MemberId> expected = new HashSet<>(configuration.current());
@@ -216,7 +208,7 @@ final class VoterReconciler {
     }
 
     private void welcome(VoterConfiguration configuration, Membership membership) {
-        // A member that fails again and again must not keep the others from their turn.
+        // A member that keeps failing must not starve the others.
         List<ClusterMember> inTurn = membership.members().stream()
                 .sorted(Comparator.comparing(member -> member.id().equals(lastNewcomer)))
                 .toList();
@@ -261,7 +253,7 @@ final class VoterReconciler {
         });
     }
 
-    /** The step under way. */
+    /** A reconciliation step in progress. */
     private static final class Step {
         private final Optional<MemberId> newcomer;
         private final CompletableFuture<?> future;
@@ -277,7 +269,7 @@ final class VoterReconciler {
             this.nudgedNanos = now;
         }
 
-        /** Whether the step is over. A failed one stays for a while, so that it is not tried again at once. */
+        /** Whether the step is finished. A failed step stays active for a while, to delay the retry. */
         boolean isOver(long now, VoterConfiguration configuration, MembershipLimits.Patience patience) {
             if (!future.isDone()) {
                 return false;

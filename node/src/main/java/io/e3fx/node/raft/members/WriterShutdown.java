@@ -4,11 +4,11 @@ import java.time.Duration;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
 
-/** Ends a thread that writes files. An interrupt would break a write off, so the thread finishes its work first. */
+/** Stops a thread that writes files. The thread finishes its work first, because an interrupt would abort a write. */
 final class WriterShutdown {
     private WriterShutdown() {}
 
-    /** Accepts no more work, and returns when all is done; interrupts the thread after {@code patience}. */
+    /** Rejects new tasks and waits for the pending ones; interrupts the thread after the timeout. */
     static void of(ExecutorService thread, Duration patience) {
         thread.shutdown();
         try {

@@ -1,4 +1,4 @@
-/** Who belongs to the cluster, who votes, and who may stand for election. */
+/** Manages cluster membership, the Raft voters, and which members may campaign. */
 @NullMarked
 package io.e3fx.node.raft.members;
 

@@ -3,28 +3,28 @@ package io.e3fx.node.raft.peer;
 import org.apache.ratis.server.raftlog.RaftLog;
 
 /**
- * Says when a follower must hear of the commit index by a message of its own. While clients write, the next entry brings it
- * soon enough, which saves half of the messages. Not thread-safe.
+ * Decides when a follower needs a separate message with the commit index. Under write load the next append carries the
+ * index soon enough, which halves the number of messages. Not thread-safe.
  */
 final class CommitNews {
     private long told = RaftLog.INVALID_LOG_INDEX;
     private long due = RaftLog.INVALID_LOG_INDEX;
     private long seen = RaftLog.INVALID_LOG_INDEX;
 
-    /** Takes note of a message that brings the follower this index. */
+    /** Records that this commit index was sent to the follower. */
     void tell(long committed) {
         told = Math.max(told, committed);
     }
 
-    /** Makes this index due now, because somebody waits for it there. */
+    /** Makes this index due immediately, because a request on the follower is waiting for it. */
     void hurry(long committed) {
         due = Math.max(due, committed);
     }
 
     /**
-     * Looks at the index now and then: what it was at the look before is due.
+     * Samples the commit index; the previous sample becomes due.
      *
-     * @return whether it has moved, so that another look must follow
+     * @return whether the index has advanced, in which case it must be sampled again
      */
     boolean look(long committed) {
         boolean hasMoved = seen < committed;
@@ -34,9 +34,9 @@ final class CommitNews {
     }
 
     /**
-     * Whether a message must go out.
+     * Whether a message must be sent.
      *
-     * @param known what the follower has said itself
+     * @param known the commit index that the follower has reported
      */
     boolean isDue(long known) {
         return Math.max(told, known) < due;

@@ -11,28 +11,24 @@ import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.util.TimeDuration;
 
 /**
- * The first election in the life of a member. When all members start, there is no leader, and each member would wait for an
- * election timeout to learn that. One of them, the same in the eyes of all, stands at once, and asks for votes as soon as it
- * has met the others. Only its timer is short, and only once; votes, pre-votes and terms are Raft's. It does not disturb a
- * leader that is there, because the leader's followers vote for nobody else. Thread-safe.
+ * Speeds up the first election after startup. When all members start together, each would wait an election timeout to
+ * find that there is no leader. Instead, one deterministically selected member campaigns immediately, and requests
+ * votes once its handshakes are complete. Only its first timeout is shortened; votes, pre-votes and terms follow Raft.
+ * An existing leader is not disrupted, because its followers reject other candidates. Thread-safe.
  */
 public final class FirstElection {
-    /** Not zero, so that Ratis has started. */
+    /** Non-zero, to let Ratis finish starting. */
     private static final Duration AT_ONCE = Duration.ofMillis(10);
 
     private final RaftProperties properties;
     private final AtomicBoolean isShort = new AtomicBoolean(true);
 
-    /**
-     * Creates it.
-     *
-     * @param properties as Ratis goes by them; it reads them each time that it needs them
-     */
+    /** Wraps Ratis's live properties, which Ratis rereads on each use. */
     FirstElection(RaftProperties properties) {
         this.properties = properties;
     }
 
-    /** Whether this is the member that stands at once: the founder with a vote and the lowest ID. */
+    /** Whether this member campaigns first, as the voting initial member with the lowest ID. */
     public static boolean isFirst(MemberId self, ClusterInfo known) {
         return known.founders().membership().members().stream()
                 .map(founder -> founder.id())
@@ -42,18 +38,16 @@ public final class FirstElection {
                 .isPresent();
     }
 
-    /** Lets this member stand almost at once; to be called before Ratis starts. */
+    /** Makes this member campaign almost immediately. Must be called before Ratis starts. */
     public static void standAtOnce(RaftProperties properties) {
         RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMin(properties, of(AT_ONCE));
         RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMax(properties, of(AT_ONCE));
     }
 
-    /**
-     * Sets the usual timeouts back once this member stands, because the others may take as long to answer as in any election.
-     */
+    /** Restores the normal timeouts once this member campaigns, so that peers have the usual time to respond. */
     void isStanding() {
         if (isShort.compareAndSet(true, false)) {
-            // The upper bound goes first: Ratis may draw between the two at any time.
+            // Raise the upper bound first: Ratis may pick a random timeout between the bounds at any time.
             RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMax(
                     properties, RaftServerConfigKeys.Rpc.timeoutMax(properties, null));
             RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMin(

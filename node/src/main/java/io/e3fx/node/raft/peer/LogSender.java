@@ -34,14 +34,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sends the log to one follower while this member leads. The thread that has news for the follower sends them: after it has
- * put an entry into the log, has heard an answer that makes room for more, or has applied what is committed. Ratis' own
- * thread for this sender does heartbeats and snapshots. Thread-safe.
+ * Replicates the log to one follower while this member is the leader. Updates are sent by the thread that causes them:
+ * after it appends an entry, receives a response that frees an in-flight slot, or applies committed entries. Ratis's
+ * appender thread sends heartbeats and snapshots. Thread-safe.
  */
 final class LogSender extends LogAppenderBase {
     private static final Logger log = LoggerFactory.getLogger(LogSender.class);
 
-    /** The time between two looks at the commit index while it moves; see {@link CommitNews}. */
+    /** The sampling interval for the commit index while it is advancing; see {@link CommitNews}. */
     private static final long COMMIT_PAUSE_MS = 5;
 
     private final Parts parts;
@@ -53,29 +53,32 @@ final class LogSender extends LogAppenderBase {
     private long lastCall;
 
     /**
-     * The number of the attempt to find the end of the follower's log. Answers to earlier attempts do not say where to go on.
+     * Counts the attempts to find the end of the follower's log. Responses from earlier rounds must not reset the next
+     * index.
      */
     private int round;
 
     /**
-     * Whether the follower has confirmed in this round that its log agrees. Before that one request is on its way at a time.
+     * Whether the follower has confirmed a matching log in this round. Until then, only one request is in flight at a
+     * time.
      */
     private boolean isInStep;
 
     private boolean isInstalling;
     private final CommitNews commits = new CommitNews();
 
-    /** Whether the sender's thread looks again after {@link #COMMIT_PAUSE_MS}, and need not be woken for a commit. */
+    /**
+     * Whether the appender thread will wake up after {@link #COMMIT_PAUSE_MS} anyway, so that a commit need not wake
+     * it.
+     */
     private volatile boolean isLookingSoon;
 
     /**
-     * What a sender works with.
+     * A sender's dependencies.
      *
      * @param member the follower
-     * @param link the connection to it, for the log alone
-     * @param pace how much is sent
-     * @param measurements hears of what is sent and answered
-     * @param closed hears when this sender has ended
+     * @param link a connection used only for replication
+     * @param closed notified when the sender stops
      */
     record Parts(
             MemberId member,
@@ -84,7 +87,7 @@ final class LogSender extends LogAppenderBase {
             Measurements measurements,
             Consumer<LogSender> closed) {}
 
-    /** A request on its way. */
+    /** An in-flight request. */
     private static final class Sent {
         private final int round;
 
@@ -93,7 +96,7 @@ final class LogSender extends LogAppenderBase {
 
         private final Timestamp time = Timestamp.currentTime();
 
-        /** The message; let go of once it is sent, since it may be large. */
+        /** The encoded request; released once sent, because it may be large. */
         private byte[] content;
 
         Sent(int round, AppendEntriesRequestProto request) {
@@ -146,7 +149,6 @@ final class LogSender extends LogAppenderBase {
         }
     }
 
-    /** Has the sender's thread look now. */
     private void wake() {
         LockSupport.unpark(thread);
     }
@@ -155,7 +157,7 @@ final class LogSender extends LogAppenderBase {
         return commits.look(getRaftLog().getLastCommittedIndex());
     }
 
-    /** Tells the follower the commit index at once, because somebody there waits for it. */
+    /** Sends the commit index immediately, because a request on the follower is waiting for it. */
     void tellCommit() {
         synchronized (this) {
             commits.hurry(getRaftLog().getLastCommittedIndex());
@@ -163,7 +165,7 @@ final class LogSender extends LogAppenderBase {
         notifyLogAppender();
     }
 
-    /** Tells the follower the commit index soon, with the next entry or without. */
+    /** Sends the commit index soon, with the next entry or in a separate message. */
     void committed() {
         if (!isLookingSoon) {
             isLookingSoon = true;
@@ -172,8 +174,8 @@ final class LogSender extends LogAppenderBase {
     }
 
     /**
-     * Sends news; Ratis calls this whenever there may be some. A thread that holds Ratis' lock leaves the sending to the
-     * sender's thread, because sending may need that lock.
+     * Sends any pending updates. A thread that holds Ratis's lock defers to the appender thread, because sending may
+     * need that lock.
      */
     @Override
     public void notifyLogAppender() {
@@ -181,7 +183,7 @@ final class LogSender extends LogAppenderBase {
             try {
                 sendNews();
             } catch (RaftLogIOException | RuntimeException e) {
-                // The sender's thread meets the same failure, and Ratis handles it there.
+                // The appender thread will hit the same failure, and Ratis handles it there.
                 log.debug("not sent", e);
                 wake();
             }
@@ -190,7 +192,7 @@ final class LogSender extends LogAppenderBase {
         }
     }
 
-    /** Sends the news. One thread sends at a time; the others leave it their news, and never wait. */
+    /** Sends pending updates. Only one thread sends at a time; other threads leave their work to it and never block. */
     private void sendNews() throws RaftLogIOException {
         if (news.getAndIncrement() > 0) {
             return;
@@ -226,7 +228,7 @@ final class LogSender extends LogAppenderBase {
         return !unanswered.isEmpty();
     }
 
-    /** The next message: a heartbeat, entries, or news of the commit index; null when none is due. */
+    /** Returns the next message (a heartbeat, entries or a commit index update), or null if none is due. */
     private synchronized @Nullable Sent next() throws RaftLogIOException {
         if (!isRunning() || isInstalling) {
             return null;
@@ -245,7 +247,7 @@ final class LogSender extends LogAppenderBase {
             wake();
             return null;
         }
-        // An answer under way asks again.
+        // If a request is in flight, its response triggers another check.
         boolean isCommitDue =
                 unanswered.isEmpty() && commits.isDue(getFollower().getCommitIndex());
         if (!isHeartbeatDue && !hasEntries && !isCommitDue) {
@@ -289,7 +291,7 @@ final class LogSender extends LogAppenderBase {
         if (reply == null) {
             log.debug("no response", failure);
             parts.measurements().appendFailed(parts.member());
-            // The sender's thread looks again with the next heartbeat.
+            // The appender thread retries with the next heartbeat.
             sendAgain(sent);
             return;
         }
@@ -319,7 +321,7 @@ final class LogSender extends LogAppenderBase {
             unanswered.remove(sent);
             isInStep |= sent.round == round;
         }
-        // Ratis' leader would wake all senders for this.
+        // Update directly; Ratis's LeaderState would wake all senders.
         getFollower().updateCommitIndex(reply.getFollowerCommit());
         if (getFollower().updateMatchIndex(reply.getMatchIndex())) {
             getFollower().updateNextIndex(reply.getMatchIndex() + 1);
@@ -333,7 +335,7 @@ final class LogSender extends LogAppenderBase {
         }
     }
 
-    /** Sends an unanswered request again, which may have arrived or not: sending it twice is harmless. */
+    /** Schedules a failed request to be resent. It may already have arrived, but duplicates are harmless. */
     private synchronized void sendAgain(Sent sent) {
         if (!sent.isHeartbeat() && sent.round == round) {
             goOnFrom(Math.max(unanswered.getFirst().firstIndex, getFollower().getMatchIndex() + 1));
@@ -347,7 +349,7 @@ final class LogSender extends LogAppenderBase {
         getFollower().setNextIndex(nextIndex);
     }
 
-    /** Sends a snapshot piece by piece, and nothing else meanwhile: each piece tells the follower that there is a leader. */
+    /** Sends a snapshot in chunks. Nothing else is sent in the meantime, since each chunk acts as a heartbeat. */
     private void install(SnapshotInfo snapshot) throws InterruptedException {
         setInstalling(true);
         try {

@@ -17,7 +17,7 @@ import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.leader.LeaderState;
 import org.apache.ratis.server.leader.LogAppender;
 
-/** The senders that bring the log to the followers while this member leads. Thread-safe. */
+/** The leader's log senders, one per follower. Thread-safe. */
 public final class LogSenders {
     private final Map<MemberId, LogSender> byFollower = new ConcurrentHashMap<>();
     private final PeerNetwork network;
@@ -25,20 +25,13 @@ public final class LogSenders {
     private final Measurements measurements;
 
     /**
-     * How much is sent.
+     * Flow control settings.
      *
-     * @param heartbeat the interval of heartbeats
-     * @param mostUnanswered how many requests with entries may be on their way
+     * @param heartbeat the heartbeat interval
+     * @param mostUnanswered the maximum number of in-flight requests with entries
      */
     public record Pace(Duration heartbeat, int mostUnanswered) {}
 
-    /**
-     * Creates it without a sender.
-     *
-     * @param network the connections to the followers
-     * @param pace how much is sent
-     * @param measurements hears of what is sent and answered
-     */
     public LogSenders(PeerNetwork network, Pace pace, Measurements measurements) {
         this.network = network;
         this.pace = pace;
@@ -87,7 +80,8 @@ public final class LogSenders {
     }
 
     /**
-     * Has each follower hear of the commit index: soon, but this one at once, where a client waits for what is committed.
+     * Sends the commit index immediately to {@code waiting}, where a client is waiting for it, and soon to all other
+     * followers.
      */
     public void committed(MemberId waiting) {
         for (LogSender sender : byFollower.values()) {

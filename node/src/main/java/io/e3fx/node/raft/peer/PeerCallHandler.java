@@ -37,8 +37,8 @@ import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
 import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
 
 /**
- * Serves the peer port: Ratis' calls between servers and our own. It accepts messages of Ratis for this member alone, because
- * Ratis does not look: with a wrong address one member's vote or disk would count twice.
+ * Handles calls on the peer port, both Ratis's and our own. Ratis messages addressed to another member are rejected.
+ * Ratis does not check this, so a wrong address could make one member's vote or log count twice.
  */
 public final class PeerCallHandler implements PeerServer.Service {
     private final ClusterId clusterId;
@@ -50,13 +50,11 @@ public final class PeerCallHandler implements PeerServer.Service {
     private final Function<HashRequest, CompletableFuture<OptionalInt>> hashes;
 
     /**
-     * What is behind the port.
+     * The handler's dependencies and limits.
      *
-     * @param clusterId messages for another cluster are refused
-     * @param mostBatchBytes a longer batch is refused
-     * @param leader takes batches if this member leads
-     * @param host this member
-     * @param appendReceived hears of each append request with entries
+     * @param clusterId messages for other clusters are rejected
+     * @param mostBatchBytes larger batches are rejected
+     * @param appendReceived notified of each append request that has entries
      * @param hashes hashes this member's keys; must not block
      */
     public record Parts(
@@ -77,41 +75,39 @@ public final class PeerCallHandler implements PeerServer.Service {
         this.hashes = parts.hashes();
     }
 
-    /** Serves the other members if this one leads. */
+    /** The requests that only the leader serves. */
     public interface Leader {
-        /** Puts a batch into the log, as {@link PeerLinks#propose} says. */
+        /** Appends a batch to the log; see {@link PeerLinks#propose}. */
         CompletableFuture<Void> take(byte[] batch);
 
         /**
-         * Answers {@link PeerCalls#READ_INDEX}, and has the follower hear of that index; fails with {@link
-         * NotCommittedException} if it is not certain that this member leads.
+         * Serves {@link PeerCalls#READ_INDEX} and sends the commit index to the follower. Fails with {@link
+         * NotCommittedException} if leadership cannot be confirmed.
          */
         CompletableFuture<Long> readIndex(MemberId follower);
 
-        /** Hands the leadership over; fails with {@link NotPossibleException} when it stays where it is. */
+        /** Transfers leadership; fails with {@link NotPossibleException} if the leader is unchanged. */
         CompletableFuture<Void> handOver(MemberId member);
 
         /** Fails with {@link NotCommittedException} if this member does not lead. */
         LeaseTimes leases();
     }
 
-    /** This member, as others meet it. Called on the connections' threads: must not block. */
+    /** The requests that every member serves. Called on connection threads; must not block. */
     public interface Host {
-        /** Its ID. */
         MemberId member();
 
-        /** Why this member takes no messages of Ratis from another one, if so. */
+        /** Returns the reason to reject Ratis messages from {@code sender}, or empty to accept them. */
         Optional<String> refusal(MemberId sender);
 
         /**
-         * Answers a member that introduces itself, once its data directory is written down; fails when that is not possible.
+         * Responds to a handshake once the caller's data directory ID is persisted; fails if it cannot be persisted.
          */
         CompletableFuture<View> meet(Introduction introduction);
 
-        /** How far it has gone in elections. */
         Term term();
 
-        /** The answer to a process that wants to join. */
+        /** Returns the cluster info for a joining member. */
         ClusterInfo known();
     }
 
@@ -198,12 +194,12 @@ public final class PeerCallHandler implements PeerServer.Service {
             throw refused("the batch exceeds " + mostBatchBytes + " bytes");
         }
         try {
-            // A broken batch in the log would end every member, and again after each restart.
+            // An invalid batch in the log would crash every member, on every restart.
             var _ = BatchCodec.decode(batch);
         } catch (RuntimeException e) {
             throw refused("invalid batch for this protocol version");
         }
-        // The apply step answers with the outcome; nothing is left to check here.
+        // The proposer gets the outcome when it applies the batch, so the response is empty.
         return leader.take(batch).thenApply(_ -> new byte[0]);
     }
 
@@ -263,7 +259,7 @@ public final class PeerCallHandler implements PeerServer.Service {
         return new PeerException(Reason.REFUSED, why);
     }
 
-    /** Turns a failure into the one that the caller hears: it says when the call was surely not done. */
+    /** Maps a failure to the error sent to the caller, marking calls that definitely had no effect. */
     private static Throwable told(Throwable failure) {
         Throwable cause =
                 failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;

@@ -1,56 +1,59 @@
 package io.e3fx.node.raft.peer;
 
-/** The kinds of messages between members, and what is in them. */
+/** The peer message kinds and their payloads. */
 public final class PeerCalls {
-    /** The longest answer: what a member knows of a cluster with thousands of members. */
+    /** The maximum response size, enough for the cluster info of thousands of members. */
     public static final int MOST_ANSWER_BYTES = 1 << 20;
 
-    /** Ratis' messages, each answered with Ratis' reply. */
+    /** The first four kinds carry Ratis's own requests and replies. */
     static final int VOTE = 1;
 
     static final int APPEND = 2;
     static final int SNAPSHOT = 3;
     static final int STAND = 4;
 
-    /** One batch, behind the eight bytes of the cluster's ID; answered with nothing once the leader has applied it. */
+    /** Request: the cluster ID (8 bytes) and a batch. Response: empty, once the leader has applied the batch. */
     static final int PROPOSE = 5;
 
     /**
-     * Asks the leader to make another member leader: behind the eight bytes of the cluster's ID the eight of the member's;
-     * answered with nothing once Ratis says that it was elected.
+     * Transfers leadership. Request: the cluster ID and target member ID (8 bytes each). Response: empty, once Ratis
+     * reports the transfer.
      */
     static final int HAND_OVER = 6;
 
-    /** {@link PeerMessages.Introduction}, answered with {@link PeerMessages.View}. */
+    /** Request: {@link PeerMessages.Introduction}. Response: {@link PeerMessages.View}. */
     public static final int INTRODUCE = 7;
 
-    /** {@link PeerMessages.Introduction}, answered with {@link PeerMessages.Term}. */
+    /** Request: {@link PeerMessages.Introduction}. Response: {@link PeerMessages.Term}. */
     static final int TERM = 8;
 
     /**
-     * {@link PeerMessages.Introduction} to the leader, answered with the eight bytes of a Raft index: a member that has
-     * applied the log up to there holds all that was answered before the call.
+     * Request, to the leader: {@link PeerMessages.Introduction}. Response: a Raft index (8 bytes) that covers every
+     * write acknowledged before the call.
      */
     static final int READ_INDEX = 9;
 
     /**
-     * Asks the leader to renew a lease: behind the eight bytes of the cluster's ID the eight of the lease's; answered with
-     * the eight of its time in milliseconds, or with nothing if there is no such lease.
+     * Request, to the leader: the cluster ID and lease ID (8 bytes each). Response: the TTL in milliseconds (8 bytes),
+     * or empty if the lease does not exist.
      */
     static final int RENEW_LEASE = 10;
 
-    /** Asks the leader for the time that a lease has left, in the form of {@link #RENEW_LEASE}. */
+    /** Asks the leader for a lease's remaining TTL; same payloads as {@link #RENEW_LEASE}. */
     static final int LEASE_TIME_LEFT = 11;
 
-    /** Nothing, answered with {@link io.e3fx.node.machine.ClusterInfo}: for a process that is no member yet. */
+    /**
+     * Used by a process that is not a member yet. Request: empty. Response: {@link io.e3fx.node.machine.ClusterInfo}.
+     */
     public static final int TELL = 12;
 
-    /** Nothing, answered with the eight bytes of the largest entry size that the member accepts. */
+    /** Request: empty. Response: the maximum entry size that the member accepts (8 bytes). */
     static final int MAX_ENTRY_BYTES = 13;
 
     /**
-     * The eight bytes each of the cluster's ID and of the two revisions of a {@link io.e3fx.node.machine.HashRequest}; answered with
-     * the four of the hash, or with nothing. A release that hashes differently needs another call, or members raise false alarms.
+     * Request: the cluster ID and the two revisions of a {@link io.e3fx.node.machine.HashRequest} (8 bytes each).
+     * Response: the hash (4 bytes), or empty. A new hash algorithm needs a new message kind, or members would raise
+     * false alarms.
      */
     static final int HASH = 14;
 

@@ -24,13 +24,13 @@ import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * This member's calls to other members, on one connection to each. The log has a connection of its own, so that a large value
- * does not delay these calls. Thread-safe.
+ * Makes calls to the other members, over one connection each. Replication uses a separate connection, so that large
+ * values do not delay these calls. Thread-safe.
  */
 public final class PeerLinks implements AutoCloseable {
     /**
-     * After so many unanswered introductions in a row the connections are made anew. A single one may be a pause of this
-     * process.
+     * The number of consecutive handshake timeouts that trigger a reconnect. A single timeout may be due to a pause of
+     * this process.
      */
     private static final int UNANSWERED = 2;
 
@@ -41,11 +41,9 @@ public final class PeerLinks implements AutoCloseable {
     private final Map<MemberId, Integer> unanswered = new ConcurrentHashMap<>();
 
     /**
-     * Creates it.
+     * Creates the links, which connect on first use.
      *
-     * @param clusterId the cluster of both ends
-     * @param network the connections to the others
-     * @param attempt how long an introduction may take, or a question about a lease
+     * @param attempt the timeout for handshakes and lease requests
      */
     public PeerLinks(ClusterId clusterId, PeerNetwork network, Duration attempt) {
         this.clusterId = clusterId;
@@ -63,15 +61,15 @@ public final class PeerLinks implements AutoCloseable {
     }
 
     /**
-     * Hands a batch to a member, and completes when that member has applied it as leader; fails with {@link
-     * NotCommittedException} when no member can have taken the batch.
+     * Forwards a batch to the leader, and completes when the leader has applied it. Fails with {@link
+     * NotCommittedException} if the batch definitely was not accepted.
      */
     public CompletableFuture<Void> propose(MemberId leader, byte[] batch) {
         byte[] request = ByteBuffer.allocate(Long.BYTES + batch.length)
                 .putLong(clusterId.value())
                 .put(batch)
                 .array();
-        // The caller bounds the time; a second clock would cost a thread's turn for each batch.
+        // The caller applies the timeout; a second timer would cost a thread wake-up per batch.
         return link(leader)
                 .call(PeerCalls.PROPOSE, request)
                 .exceptionallyCompose(failure -> CompletableFuture.failedFuture(
@@ -82,7 +80,6 @@ public final class PeerLinks implements AutoCloseable {
                 .thenApply(_ -> null);
     }
 
-    /** Introduces this member to another one. */
     public CompletableFuture<View> introduce(MemberId to, Introduction introduction) {
         return call(to, PeerCalls.INTRODUCE, introduction.toBytes(), attempt)
                 .whenComplete((_, failure) -> heard(to, failure))
@@ -113,18 +110,17 @@ public final class PeerLinks implements AutoCloseable {
                         : OptionalInt.of(ByteBuffer.wrap(bytes).getInt()));
     }
 
-    /** Asks a member for its term. */
     public CompletableFuture<Term> term(MemberId of, Introduction introduction, Duration most) {
         return call(of, PeerCalls.TERM, introduction.toBytes(), most).thenApply(Term::of);
     }
 
-    /** Asks a leader; see {@link PeerCalls#READ_INDEX}. */
+    /** Requests a read index from the leader; see {@link PeerCalls#READ_INDEX}. */
     public CompletableFuture<Long> readIndex(MemberId leader, Introduction introduction, Duration most) {
         return call(leader, PeerCalls.READ_INDEX, introduction.toBytes(), most)
                 .thenApply(bytes -> ByteBuffer.wrap(bytes).getLong());
     }
 
-    /** The leases as another member answers about them; see {@link PeerCallHandler.Leader#leases}. */
+    /** Returns a proxy for another member's {@link PeerCallHandler.Leader#leases}. */
     public LeaseTimes leases(MemberId leader) {
         return new LeaseTimes() {
             @Override
@@ -154,8 +150,8 @@ public final class PeerLinks implements AutoCloseable {
     }
 
     /**
-     * Looks at the answer to an introduction. It needs no disk and no quorum, so only a broken connection or a missing member
-     * leaves it unanswered: then the connections to that member are made anew.
+     * Reconnects after repeated handshake timeouts. A handshake needs no disk access or quorum, so a timeout indicates
+     * a broken connection or an unavailable member.
      */
     private void heard(MemberId from, @Nullable Throwable failure) {
         if (!(failure instanceof TimeoutException)) {
@@ -165,7 +161,7 @@ public final class PeerLinks implements AutoCloseable {
         }
     }
 
-    /** Connects at once to a member that has called, and could not be reached before. */
+    /** Reconnects immediately to a previously unreachable member that has just called. */
     public void isThere(MemberId member) {
         network.hurry(member);
     }
@@ -181,11 +177,7 @@ public final class PeerLinks implements AutoCloseable {
         }
     }
 
-    /**
-     * Asks a leader to hand its leadership over; see {@link PeerCallHandler.Leader#handOver}.
-     *
-     * @param most how long that may take
-     */
+    /** Asks the leader to transfer leadership; see {@link PeerCallHandler.Leader#handOver}. */
     public CompletableFuture<Void> handOver(MemberId leader, MemberId member, Duration most) {
         return call(leader, PeerCalls.HAND_OVER, ofCluster(member.value()), most)
                 .exceptionallyCompose(failure -> CompletableFuture.failedFuture(

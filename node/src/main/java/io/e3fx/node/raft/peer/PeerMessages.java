@@ -11,7 +11,7 @@ import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
 
-/** The introductions of members to each other, and their form on the peer port. */
+/** The peer handshake messages and their wire format. */
 public final class PeerMessages {
     private static final int LEADS = 1;
     private static final int SETTLED = 2;
@@ -20,12 +20,11 @@ public final class PeerMessages {
     private PeerMessages() {}
 
     /**
-     * An introduction.
+     * A handshake request.
      *
-     * @param cluster the cluster of both members
      * @param from the caller
-     * @param data the caller's data directory, in which its votes are
-     * @param to the member that should be at the other end
+     * @param data the ID of the caller's data directory, which holds its votes
+     * @param to the intended recipient
      */
     public record Introduction(ClusterId cluster, MemberId from, DataId data, MemberId to) {
         public byte[] toBytes() {
@@ -38,9 +37,9 @@ public final class PeerMessages {
         }
 
         /**
-         * Reads an introduction.
+         * Decodes a handshake.
          *
-         * @throws CorruptDataException if the bytes are something else
+         * @throws CorruptDataException if the bytes are invalid
          */
         static Introduction of(byte[] bytes) {
             try {
@@ -59,11 +58,10 @@ public final class PeerMessages {
     }
 
     /**
-     * How far a member has gone in elections.
+     * A member's current term.
      *
-     * @param member the member
-     * @param data the directory of its log
-     * @param term the latest that it knows of: it has voted in no later one, and taken no entry of a later one
+     * @param data the ID of the member's data directory
+     * @param term the member has neither voted nor accepted entries in a later term
      */
     public record Term(MemberId member, DataId data, long term) {
         byte[] toBytes() {
@@ -75,9 +73,9 @@ public final class PeerMessages {
         }
 
         /**
-         * Reads a term.
+         * Decodes a term response.
          *
-         * @throws CorruptDataException if the bytes are something else
+         * @throws CorruptDataException if the bytes are invalid
          */
         static Term of(byte[] bytes) {
             try {
@@ -91,15 +89,15 @@ public final class PeerMessages {
         }
     }
 
-    /** The verdict of a member about another one that introduces itself. */
+    /** The responder's verdict on the caller of a handshake. */
     public enum Verdict {
-        /** It is a member, and this is its data directory, or none is known yet. */
+        /** The caller is a member, and its data directory matches or is not registered yet. */
         WELCOME(1),
-        /** It is no member, or the answering member has not heard of it yet. */
+        /** The caller is not a member, as far as the responder knows. */
         UNKNOWN(2),
-        /** It was removed. */
+        /** The caller was removed from the cluster. */
         REMOVED(3),
-        /** It is a member, but has voted from another data directory. */
+        /** The caller is a member, but is registered with another data directory. */
         OTHER_DATA(4);
 
         private final byte code;
@@ -117,13 +115,12 @@ public final class PeerMessages {
     }
 
     /**
-     * The answer to an introduction.
+     * A handshake response.
      *
-     * @param member the answering member
-     * @param data its data directory
-     * @param newest the newest data format that it knows, as a number: this member may not know it
-     * @param verdict about the caller
-     * @param votes how it sees the cluster's votes
+     * @param member the responder
+     * @param data the responder's data directory ID
+     * @param newest the responder's newest data format, as a number because the caller may not support it
+     * @param votes the responder's view of the voters
      */
     public record View(MemberId member, DataId data, int newest, Verdict verdict, Votes votes) {
         byte[] toBytes() {
@@ -149,9 +146,9 @@ public final class PeerMessages {
         }
 
         /**
-         * Reads a view.
+         * Decodes a handshake response.
          *
-         * @throws CorruptDataException if the bytes are something else
+         * @throws CorruptDataException if the bytes are invalid
          */
         public static View of(byte[] bytes) {
             try {
@@ -185,14 +182,13 @@ public final class PeerMessages {
     }
 
     /**
-     * The votes, as one member sees them.
+     * One member's view of the voters.
      *
-     * @param leads whether it leads and has applied all that was committed before its term
-     * @param raftTerm its term
-     * @param raftIndex the last entry that it had applied when it looked
-     * @param voters the voters, before and after a change that is under way
-     * @param isSettled whether the voters are committed and no change of them is in the log
-     * @param newcomer the member that is being brought up to date to get a vote; only the leader knows
+     * @param leads whether the member is the leader and has applied all entries of earlier terms
+     * @param raftIndex the member's applied index at the time
+     * @param voters includes both old and new voters during a change
+     * @param isSettled whether the configuration is committed and no change is in progress
+     * @param newcomer the member that is catching up to become a voter; known only to the leader
      */
     public record Votes(
             boolean leads,
@@ -205,17 +201,19 @@ public final class PeerMessages {
             voters = Set.copyOf(voters);
         }
 
-        /** The same votes, without the claim to lead. */
+        /** Returns a copy that does not claim leadership. */
         public Votes asFollower() {
             return new Votes(false, raftTerm, raftIndex, voters, isSettled, newcomer);
         }
 
-        /** The same votes, with another applied index. */
         public Votes withRaftIndex(long appliedRaftIndex) {
             return new Votes(leads, raftTerm, appliedRaftIndex, voters, isSettled, newcomer);
         }
 
-        /** Whether this is a leader that has applied {@code removalIndex} and no longer deals with {@code member}. */
+        /**
+         * Whether this view is from a leader that has applied {@code removalIndex} and has finished removing {@code
+         * member} from the voters.
+         */
         public boolean isWithout(MemberId member, long removalIndex) {
             return leads
                     && raftIndex >= removalIndex

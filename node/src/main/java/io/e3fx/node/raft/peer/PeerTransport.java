@@ -15,8 +15,8 @@ import org.apache.ratis.server.leader.LeaderState;
 import org.apache.ratis.server.leader.LogAppender;
 
 /**
- * The transport between Ratis' servers, made of {@link PeerServer} and {@link PeerNetwork}. Ratis finds it by the name of
- * this class, and makes it with the parameters of its server.
+ * A Ratis transport built on {@link PeerServer} and {@link PeerNetwork}. Ratis instantiates it by class name and passes
+ * it the server's parameters.
  */
 public final class PeerTransport implements RpcType {
     @Override
@@ -30,13 +30,11 @@ public final class PeerTransport implements RpcType {
     }
 
     /**
-     * The parts of the transport.
+     * The transport's dependencies.
      *
-     * @param network the connections to other members
-     * @param links calls to other members, but for the log
-     * @param senders bring the log to the followers while this member leads
-     * @param candidacy whether this member may ask for votes
-     * @param server makes the peer port, with Ratis' server behind it
+     * @param links carries all calls except replication
+     * @param candidacy whether this member may request votes
+     * @param server creates the peer port for a Ratis server
      */
     public record Parts(
             PeerNetwork network,

@@ -29,19 +29,13 @@ import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
 
 /** The calls that Ratis makes on its transport. Thread-safe. */
 final class RaftRpc implements RaftServerRpc {
-    /** How long a call waits for its answer: longer than any election. */
+    /** The call timeout, which is longer than any election. */
     private static final Duration LONGEST = Duration.ofMinutes(1);
 
     private final PeerTransport.Parts parts;
     private final VoteRequests votes;
     private final PeerServer server;
 
-    /**
-     * Creates it.
-     *
-     * @param follower Ratis' server as the others reach it
-     * @param first the first election of this member
-     */
     RaftRpc(PeerTransport.Parts parts, SerialFollower follower, FirstElection first) {
         this.parts = parts;
         this.votes = new VoteRequests(this::sendVote, parts.candidacy(), first, follower::prepareElection);
@@ -63,15 +57,15 @@ final class RaftRpc implements RaftServerRpc {
         server.close();
     }
 
-    /** Only Ratis' own log asks for this. */
+    /** Ratis uses this only for logging. */
     @Override
     public InetSocketAddress getInetSocketAddress() {
         return server.address();
     }
 
     /**
-     * Remembers the addresses in Ratis' log, for members that were removed; those of present members come from the
-     * membership.
+     * Records the addresses from the Raft log as a fallback for removed members. Current members' addresses come from
+     * the membership.
      */
     @Override
     public void addRaftPeers(Collection<RaftPeer> peers) {
@@ -83,7 +77,7 @@ final class RaftRpc implements RaftServerRpc {
 
     @Override
     public void handleException(RaftPeerId peer, Exception failure, boolean reconnect) {
-        // Connections look after themselves.
+        // Links reconnect automatically.
     }
 
     @Override
@@ -113,7 +107,7 @@ final class RaftRpc implements RaftServerRpc {
         } catch (ExecutionException e) {
             throw new IOException(e.getCause());
         } catch (InterruptedException e) {
-            // Ratis interrupts when the round of the election is over.
+            // Ratis interrupts the call when the election round ends.
             answer.cancel(false);
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("timed out waiting for a response");

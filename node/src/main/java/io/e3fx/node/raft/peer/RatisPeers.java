@@ -7,27 +7,29 @@ import java.util.Optional;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 
-/** Members, as Ratis names them. */
+/** Converts between members and Ratis peers. */
 public final class RatisPeers {
     private RatisPeers() {}
 
-    /** The ID of a member for Ratis. */
     public static RaftPeerId peerId(MemberId member) {
         return RaftPeerId.valueOf(member.text());
     }
 
-    /** The member with this ID of Ratis; empty when it is none of ours. */
+    /** Returns the member ID for a Ratis peer ID, or empty if it is not valid. */
     public static Optional<MemberId> memberId(RaftPeerId peer) {
         return MemberId.parse(peer.toString());
     }
 
-    /** A member, as Ratis writes it into its log; {@link io.e3fx.node.peer.PeerNetwork} knows its real address. */
+    /**
+     * Returns the peer as recorded in the Raft log. Connections use the current address from {@link
+     * io.e3fx.node.peer.PeerNetwork} instead.
+     */
     public static RaftPeer peer(ClusterMember member) {
         MemberUrl url = member.peerUrls().getFirst();
         return peer(member.id(), url.host(), url.port());
     }
 
-    /** The same for a member that is not in the membership. */
+    /** Returns a peer for a member that is not in the membership. */
     public static RaftPeer peer(MemberId member, String host, int port) {
         return RaftPeer.newBuilder()
                 .setId(peerId(member))

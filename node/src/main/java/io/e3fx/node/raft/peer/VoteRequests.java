@@ -6,9 +6,9 @@ import java.time.Duration;
 import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 
-/** Asks other members for their votes, when this member may. Thread-safe; blocks, until Ratis interrupts. */
+/** Sends vote requests once this member is allowed to campaign. Thread-safe; may block until Ratis interrupts. */
 public final class VoteRequests {
-    /** How long this member repeats its question to founders that may not vote yet. */
+    /** How long vote requests are retried while other initial members may not be allowed to vote yet. */
     private static final Duration AMONG_FOUNDERS = Duration.ofMillis(500);
 
     private static final Duration PAUSE = Duration.ofMillis(10);
@@ -18,10 +18,10 @@ public final class VoteRequests {
     private final FirstElection first;
     private final Preparation preparation;
 
-    /** Brings a request to the member that it is for. */
+    /** Sends a vote request to its recipient. */
     @FunctionalInterface
     interface Sender {
-        /** Waits for the answer. */
+        /** Blocks until the response arrives. */
         RequestVoteReplyProto send(RequestVoteRequestProto request) throws IOException;
     }
 
@@ -29,9 +29,9 @@ public final class VoteRequests {
     @FunctionalInterface
     interface Preparation {
         /**
-         * Does the work.
+         * Runs before each vote request.
          *
-         * @throws IOException when it failed; then this member asks for no vote
+         * @throws IOException on failure, in which case the request is not sent
          */
         void prepare(RequestVoteRequestProto request) throws IOException;
     }
@@ -44,13 +44,13 @@ public final class VoteRequests {
 
     /** Whether a member may ask for votes. */
     public enum Standing {
-        /** It must not: it has no vote of its own, or the others do not know its data directory. */
+        /** The member is not a voter, or its peers have not recorded its data directory. */
         REFUSED,
-        /** It must wait, and asks as soon as it may; see {@link FirstElection}. */
+        /** The member must wait before it requests votes; see {@link FirstElection}. */
         HELD_BACK,
-        /** It may, but other founders may still have to wait. */
+        /** The member may request votes, but other initial members may not be ready to vote. */
         AMONG_FOUNDERS,
-        /** It may. */
+        /** The member may request votes. */
         FREE
     }
 
@@ -61,7 +61,7 @@ public final class VoteRequests {
         this.preparation = preparation;
     }
 
-    /** Asks one member. */
+    /** Requests one member's vote. */
     RequestVoteReplyProto ask(RequestVoteRequestProto request) throws IOException {
         first.isStanding();
         awaitFreedom();
@@ -82,10 +82,7 @@ public final class VoteRequests {
         }
     }
 
-    /**
-     * Waits until this member may ask. Ends with the round of the election at the latest: Ratis interrupts then, and begins
-     * the next one.
-     */
+    /** Waits until this member may request votes, or until Ratis interrupts at the end of the election round. */
     private void awaitFreedom() throws IOException {
         Standing standing = candidacy.standing();
         while (standing == Standing.HELD_BACK) {

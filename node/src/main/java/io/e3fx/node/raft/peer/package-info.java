@@ -1,4 +1,4 @@
-/** The calls between the members of a cluster: their kinds and messages, who makes them and who answers them. */
+/** The peer protocol: message types, senders and handlers. */
 @NullMarked
 package io.e3fx.node.raft.peer;
 

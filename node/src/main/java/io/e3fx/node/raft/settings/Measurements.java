@@ -3,10 +3,7 @@ package io.e3fx.node.raft.settings;
 import io.e3fx.node.cluster.MemberId;
 import java.time.Duration;
 
-/**
- * Hears what this member's part in the consensus does and how long it takes. Ratis and the transport call it often, on their
- * threads: it must neither block nor fail.
- */
+/** Receives Raft metrics. Called frequently on Ratis and transport threads; must not block or throw. */
 public interface Measurements {
     /** This member sent an append request with entries, {@code bytes} long, to a follower. */
     void appendSent(MemberId follower, long bytes);
@@ -14,21 +11,18 @@ public interface Measurements {
     /** This member received an append request with entries, {@code bytes} long, from a leader. */
     void appendReceived(MemberId leader, long bytes);
 
-    /** A follower has answered an append request with entries: it has them on its disk. */
+    /** A follower responded to an append request with entries, which includes syncing them to disk. */
     void appendAnswered(MemberId follower, Duration roundTrip);
 
-    /** A follower has answered a heartbeat. */
     void heartbeatAnswered(MemberId follower, Duration roundTrip);
 
-    /** A follower could not be reached, or did not answer an append request or heartbeat in time. */
+    /** A follower was unreachable, or did not respond to an append or heartbeat in time. */
     void appendFailed(MemberId follower);
 
-    /** The log was forced to the disk. */
     void logForced(Duration took);
 
-    /** A log entry was applied to the state. */
     void entryApplied(Duration took);
 
-    /** A snapshot was written and forced to the disk. On the snapshot writer's thread, which may be kept for a moment. */
+    /** A snapshot was written and synced. Called on the snapshot writer thread, and may block briefly. */
     void snapshotTaken(Duration took);
 }

@@ -14,22 +14,17 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The settings of one member's part in the consensus.
+ * A member's Raft settings.
  *
- * @param self this life of this member
- * @param cluster which cluster
- * @param port where and how other members connect
- * @param storage where log and snapshots are kept
- * @param timing how long things may take
- * @param heap the memory of this process, which bounds what is queued and kept
+ * @param heap the process's heap size, from which queue and cache limits are derived
  */
 public record RaftSettings(Self self, Cluster cluster, Port port, Storage storage, Timing timing, Heap heap) {
     /**
      * The peer port.
      *
-     * @param listen where it listens; at least one address
-     * @param tls how members speak TLS with each other; empty when they do not
-     * @param faults the faults between members; empty when this member takes no such orders
+     * @param listen at least one address
+     * @param tls empty if peers do not use TLS
+     * @param faults empty unless fault injection is enabled
      */
     public record Port(List<InetSocketAddress> listen, Optional<PeerTls> tls, Optional<Faults> faults) {
         public Port {
@@ -41,14 +36,13 @@ public record RaftSettings(Self self, Cluster cluster, Port port, Storage storag
     }
 
     /**
-     * This member.
+     * This member's identity.
      *
-     * @param origin this life of it
-     * @param data the number of its data directory
-     * @param entry how it got into the cluster
+     * @param origin the member ID and incarnation
+     * @param data the data directory ID
+     * @param entry how the member entered the cluster
      */
     public record Self(Origin origin, DataId data, Entry entry) {
-        /** Its ID. */
         public MemberId member() {
             return origin.member();
         }
@@ -56,17 +50,16 @@ public record RaftSettings(Self self, Cluster cluster, Port port, Storage storag
 
     /** How a member gets into its cluster. */
     public enum Entry {
-        /** The member is a founder, and has a vote from the beginning. */
+        /** An initial member, which is a voter from the start. */
         FOUNDED,
-        /** The member was added, and gets a vote once it is up to date. */
+        /** A member added later, which becomes a voter once it has caught up. */
         JOINED
     }
 
     /**
-     * The cluster.
+     * The cluster settings.
      *
-     * @param founders the founders: its ID and its first state follow from them
-     * @param reconfiguration which changes of the membership are allowed
+     * @param founders determines the cluster ID and the initial state
      */
     public record Cluster(Founders founders, Reconfiguration reconfiguration) {}
 
@@ -79,43 +72,43 @@ public record RaftSettings(Self self, Cluster cluster, Port port, Storage storag
     }
 
     /**
-     * Where things are kept.
+     * The storage settings.
      *
-     * @param log folder of the log, which etcd calls the WAL
-     * @param snapshots folder of the snapshots
-     * @param peers the file with what this member knows of the others
-     * @param snapshotEntries a snapshot is taken after this many entries
-     * @param keptSnapshots how many of the newest snapshots are kept, from 1 on
+     * @param log the log directory (etcd's WAL directory)
+     * @param snapshots the snapshot directory
+     * @param peers the file with the last known membership
+     * @param snapshotEntries the number of entries that triggers a snapshot
+     * @param keptSnapshots the number of snapshots to retain; at least 1
      */
     public record Storage(Path log, Path snapshots, Path peers, long snapshotEntries, int keptSnapshots) {}
 
     /**
-     * How long things may take.
+     * The Raft timeouts.
      *
-     * @param heartbeat the leader's interval
-     * @param election a follower stands for election when it has heard nothing for this time, or up to twice this time
+     * @param heartbeat the leader's heartbeat interval
+     * @param election the minimum election timeout; the actual timeout is random, up to twice this value
      */
     public record Timing(Duration heartbeat, Duration election) {
-        /** The longest time that a follower waits for a word of a leader before it stands for election. */
+        /** Returns the maximum election timeout. */
         public Duration longestElection() {
             // Not multipliedBy: it loads BigDecimal, which takes a tenth of a member's start.
             return election.plus(election);
         }
 
-        /** How long the answer to an append request or heartbeat may take; a later one counts as lost. */
+        /** Returns the timeout for append requests and heartbeats. */
         public Duration append() {
             return longestElection();
         }
 
         /**
-         * How long a read waits for another member's answer. A member that answers later is probably lost, and the way
-         * through the log is no slower.
+         * Returns how long a read waits for a peer's response. A slower peer is probably down, and reading through the
+         * log is then just as fast.
          */
         public Duration question() {
             return Duration.ofMillis(election.toMillis() / 2);
         }
 
-        /** How long a request may take; a longer one is answered as timed out (etcd: 5 s and two election timeouts). */
+        /** Returns the request timeout: 5 s plus two election timeouts, as in etcd. */
         public Duration request() {
             return Duration.ofSeconds(5).plus(longestElection());
         }

@@ -1,10 +1,13 @@
 package io.e3fx.node.raft.settings;
 
-/** Hears when a member's life ends. Each method is called once at most, on any thread, and should end the process. */
+/**
+ * Notified when a member must terminate. Each method is called at most once, on any thread, and should exit the
+ * process.
+ */
 public interface TerminationListener {
-    /** The member cannot go on: its log or its state failed, or it is not who it says. */
+    /** Called on a fatal error: the log or state machine failed, or the member's identity was rejected. */
     void failed(String what, Throwable cause);
 
-    /** The member was removed from the cluster, and its vote with it. */
+    /** Called when the member has been removed from the cluster and is no longer a voter. */
     void removed();
 }

@@ -1,7 +1,4 @@
-/**
- * What the rest of the program gives to a member's part in the consensus: its settings, and who hears of its work and its
- * end.
- */
+/** The inputs to the Raft layer: its settings, and listeners for metrics and termination. */
 @NullMarked
 package io.e3fx.node.raft.settings;
 

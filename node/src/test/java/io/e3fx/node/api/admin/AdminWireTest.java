@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** {@code /e3fx/v1/admin}: who gets in, and what is answered. */
+/** Tests the authorization and responses of {@code /e3fx/v1/admin}. */
 final class AdminWireTest extends WireTest {
     private static final String RAFT = "/e3fx/v1/admin/raft";
     private static final String LEADER = "/e3fx/v1/admin/leader";

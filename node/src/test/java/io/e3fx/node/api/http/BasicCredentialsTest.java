@@ -10,7 +10,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What the real etcd took for credentials and what not. */
+/** The expectations match the credentials that a real etcd accepted and rejected. */
 class BasicCredentialsTest {
     @Test
     void withoutAHeaderOrWithAnEmptyOneNothingIsSaid() {

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Long bodies share a room. A body without room is refused, and its request is not carried out. */
+/** Large bodies share a memory budget. A request whose body does not fit is rejected without being executed. */
 final class BodyMemoryTest {
     private static final int ROOM = 100_000;
     private static final String LONG = "value=" + "x".repeat(60_000);
@@ -87,8 +87,8 @@ final class BodyMemoryTest {
     }
 
     /**
-     * Sends half of a body, and again as long as others find room: the form that looks for it may have been there first, and the
-     * half body was refused.
+     * Occupies the budget with half a body and returns the rejection of a probe request. Retries, because the probe may
+     * arrive first and cause the half body to be rejected instead.
      */
     private Answer holdRoom() throws IOException {
         long end = System.nanoTime() + Duration.ofSeconds(10).toNanos();
@@ -114,7 +114,7 @@ final class BodyMemoryTest {
                 + LONG.substring(0, 50_000));
     }
 
-    /** Sends a long form again and again until it is answered so. */
+    /** Repeats a large form request until it gets this status. */
     private void awaitStatus(int status) throws IOException {
         long end = System.nanoTime() + Duration.ofSeconds(10).toNanos();
         while (true) {

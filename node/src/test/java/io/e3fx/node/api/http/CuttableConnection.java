@@ -7,7 +7,7 @@ import java.net.Socket;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** A line to a port that can be cut, so that neither side can say goodbye. */
+/** A TCP proxy whose connections can be cut without a graceful shutdown. */
 final class CuttableConnection implements AutoCloseable {
     private final ServerSocket entry = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
     private final int target;
@@ -32,7 +32,7 @@ final class CuttableConnection implements AutoCloseable {
                 Thread.startVirtualThread(() -> pass(server, client));
             }
         } catch (IOException _) {
-            // The line was cut.
+            // The connection was cut.
         }
     }
 
@@ -41,7 +41,7 @@ final class CuttableConnection implements AutoCloseable {
                 to) {
             from.getInputStream().transferTo(to.getOutputStream());
         } catch (IOException _) {
-            // The line was cut.
+            // The connection was cut.
         }
     }
 

@@ -13,7 +13,7 @@ import java.util.Optional;
 
 /** A client port that serves an {@link EchoService}. */
 final class EchoServer implements AutoCloseable {
-    /** The longest request; that through the gateway is as long. */
+    /** The maximum request size, for both gRPC and the gateway. */
     static final int REQUEST_BYTES = 100_000;
 
     final EchoService service = new EchoService();

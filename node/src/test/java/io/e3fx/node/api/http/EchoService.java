@@ -15,17 +15,17 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** A service of etcd's messages that does what its tests ask for. Thread-safe. */
+/** A test service that uses etcd's message types; each request selects its behaviour. Thread-safe. */
 final class EchoService {
     static final CallStatus REFUSAL = new CallStatus(StatusCode.OUT_OF_RANGE, "100 % zu spät\n");
 
-    /** Calls that wait for {@link #answer}. */
+    /** Calls that wait for the test to respond. */
     final BlockingQueue<Responder<RangeResponse>> waiting = new LinkedBlockingQueue<>();
 
-    /** A word for each stream that has ended. */
+    /** The name of each stream that has closed. */
     final BlockingQueue<String> closed = new LinkedBlockingQueue<>();
 
-    /** How many answers of {@link #count} were made. */
+    /** The number of responses that counting streams have produced. */
     final AtomicInteger made = new AtomicInteger();
 
     List<Rpc<?, ?>> methods() {
@@ -55,7 +55,7 @@ final class EchoService {
                 .build();
     }
 
-    /** An answer with the key and a value of so many bytes. */
+    /** Builds a response with the key and a value of the given size. */
     static RangeResponse response(ByteString key, long bytes) {
         return RangeResponse.newBuilder()
                 .addKvs(KeyValue.newBuilder()
@@ -78,7 +78,7 @@ final class EchoService {
         }
     }
 
-    /** Counts up to the limit, in answers of 64 KiB; then it refuses, if the key says so. */
+    /** Counts up to the request's limit in 64 KiB responses, then ends with an error if the key requests one. */
     private final class Counting implements AnswerStream<RangeResponse> {
         private static final int BYTES = 64 << 10;
 
@@ -107,7 +107,7 @@ final class EchoService {
         }
     }
 
-    /** Answers each request with its number, and may end when the client has no more. */
+    /** Echoes each request's number, and optionally ends when the client half-closes. */
     private final class Talk implements BidiStream<WatchRequest, WatchResponse> {
         private final Queue<WatchCreateRequest> open = new ArrayDeque<>();
         private final boolean endsWithClient;

@@ -23,7 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** JSON in the form of etcd's gateway, as its recorded cases have it. */
+/** Tests the JSON gateway against the behaviour in etcd's recorded cases. */
 @Timeout(60)
 class GatewayWireTest {
     private EchoServer server;

@@ -8,7 +8,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What etcd 3.4.23 answered to these bodies. */
+/** The expected messages are etcd 3.4.23's responses to the same bodies. */
 class GoSyntaxTest {
     @ParameterizedTest
     @CsvSource(

@@ -18,7 +18,7 @@ import org.apache.ratis.thirdparty.io.grpc.MethodDescriptor.MethodType;
 import org.apache.ratis.thirdparty.io.grpc.netty.NettyChannelBuilder;
 import org.apache.ratis.thirdparty.io.grpc.stub.ClientCalls;
 
-/** grpc-java, which Ratis brings along, as a client of an {@link EchoServer}. */
+/** A client for an {@link EchoServer}, using the grpc-java that is bundled with Ratis. */
 public final class GrpcClient implements AutoCloseable {
     static final MethodDescriptor<RangeRequest, RangeResponse> ONCE = method(
             "test.Echo/Once", MethodType.UNARY, RangeRequest.getDefaultInstance(), RangeResponse.getDefaultInstance());

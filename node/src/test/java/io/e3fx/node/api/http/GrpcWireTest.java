@@ -43,7 +43,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Calls by grpc-java. */
+/** Tests the gRPC transport with grpc-java as the client. */
 @Timeout(60)
 class GrpcWireTest {
     private EchoServer server;
@@ -87,7 +87,7 @@ class GrpcWireTest {
         }
     }
 
-    /** Such as one from the apply thread, which must go on. */
+    /** The response may come from the apply thread, which must not fail. */
     @Test
     void anAnswerAfterTheEndOfTheServerIsNoError() throws Exception {
         var call = new ListeningClient<>(client, GrpcClient.ONCE);
@@ -183,7 +183,7 @@ class GrpcWireTest {
         }
     }
 
-    /** The responses are more than the sockets hold. */
+    /** The responses exceed the socket buffers. */
     @Test
     void everyResponseReachesAClientThatReadsLate() throws Exception {
         int calls = 4_000;
@@ -253,7 +253,7 @@ class GrpcWireTest {
         RangeRequest request = RangeRequest.newBuilder().setKey(bytes(50_000)).build();
         assertThat(client.once(request, packed).getKvs(0).getKey()).isEqualTo(request.getKey());
 
-        // Small on the way, too long when it is unpacked.
+        // Small when compressed, but over the limit when decompressed.
         RangeRequest tooLong =
                 RangeRequest.newBuilder().setKey(bytes(10_000_000)).build();
         var refusal = catchThrowableOfType(StatusRuntimeException.class, () -> client.once(tooLong, packed));
@@ -274,7 +274,7 @@ class GrpcWireTest {
         call.send(request("a", answers));
         call.sentAll();
         assertThat(call.next().getCount()).isEqualTo(1);
-        // What fits into the windows of HTTP/2 and of TCP, 64 KiB each.
+        // Only as many 64 KiB responses as fit in the HTTP/2 and TCP windows.
         assertThat(server.service.made.get()).isLessThan(answers / 2);
         List<Long> counts = new ArrayList<>();
         for (int i = 2; i <= answers; i++) {
@@ -365,7 +365,7 @@ class GrpcWireTest {
         try (EchoServer guarded = new EchoServer(50, ApiLimits.DEFAULT.idle());
                 GrpcClient greedy = new GrpcClient(guarded.port())) {
             for (ListeningClient<?, ?> call : talk(greedy, 300)) {
-                call.cancel(); // a frame each, too many in a second
+                call.cancel(); // one reset frame each, exceeding the rate limit
             }
             awaitClosed(guarded, 300);
         }
@@ -379,7 +379,7 @@ class GrpcWireTest {
         assertThat(call.end().getCode()).isEqualTo(Code.UNAVAILABLE);
     }
 
-    /** Go's clients measure the line by them. */
+    /** Go clients use pings to estimate bandwidth. */
     @Test
     void pingsAreAnsweredHoweverManyThereAre() throws Exception {
         int pings = 5_000;
@@ -396,7 +396,7 @@ class GrpcWireTest {
                     }
                     out.flush();
                 } catch (IOException _) {
-                    // Then the answers are missing.
+                    // The test then fails on the missing acknowledgements.
                 }
             });
             var in = new DataInputStream(new BufferedInputStream(socket.getInputStream()));
@@ -433,7 +433,7 @@ class GrpcWireTest {
         }
     }
 
-    /** Opens streams that have said something and are quiet then. */
+    /** Opens streams that exchange a message and then stay idle. */
     private static List<ListeningClient<?, ?>> talk(GrpcClient client, int streams) throws Exception {
         List<ListeningClient<?, ?>> open = new ArrayList<>();
         for (int i = 1; i <= streams; i++) {

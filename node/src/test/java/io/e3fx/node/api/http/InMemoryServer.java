@@ -82,9 +82,9 @@ public final class InMemoryServer implements AutoCloseable {
     }
 
     /**
-     * Serves one HTTP/1.1 request on a connection of its own.
+     * Serves one HTTP/1.1 request on a new connection.
      *
-     * @return disconnects
+     * @return an action that disconnects the client
      */
     public Runnable serve(String request, HttpSink sink) {
         Link link = new Link(sink, request.startsWith("HEAD "));

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What etcd 3.5.30 reads, and says of the rest. */
+/** The accepted inputs and the error messages match etcd 3.5.30. */
 class JsonReaderTest {
     @Test
     void namesNumbersAndBytesComeInSeveralForms() throws Exception {

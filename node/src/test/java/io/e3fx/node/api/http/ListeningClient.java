@@ -11,7 +11,7 @@ import org.apache.ratis.thirdparty.io.grpc.Metadata;
 import org.apache.ratis.thirdparty.io.grpc.MethodDescriptor;
 import org.apache.ratis.thirdparty.io.grpc.Status;
 
-/** A call that takes an answer only when the test asks for one. */
+/** A client call that reads a response only when the test requests one. */
 public final class ListeningClient<Q, R> extends ClientCall.Listener<R> {
     private final ClientCall<Q, R> call;
     private final BlockingQueue<R> answers = new LinkedBlockingQueue<>();

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A client that sends a body in vain is answered all the same, and keeps its connection. */
+/** A client that sends an unneeded body still gets a response and can reuse its connection. */
 final class UnreadBodyTest extends WireTest {
     private static final String BODY = "0123456789";
 

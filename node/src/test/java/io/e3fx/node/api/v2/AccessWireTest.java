@@ -25,7 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Where rights are checked. The guest may read {@code /pub/*}, al may also write it, root all. */
+/** Tests v2 authorization. The guest can read {@code /pub/*}, user al can also write it, and root has full access. */
 final class AccessWireTest {
     private static final String ROOT = "root:p";
     private static final String AL = "al:s";
@@ -34,12 +34,12 @@ final class AccessWireTest {
             "cause":"Insufficient credentials","index":0}
             """;
 
-    /** Of the passwords p and s; quick to check, for their cost is the least. */
+    /** Hashes of the passwords "p" and "s", with the minimum cost so that checks are fast. */
     private static final String QUICK_P = "$2b$04$GySahUS2x/kduJmPJ6/gDeEpcJV10tOd3BiBWACQu6bnSRQ6evnxO";
 
     private static final String QUICK_S = "$2b$04$ZcdLW/If27j0/hoUDYxP..R7PUzsTUqTKqM2YIcVB9lfOmvnfNuzy";
 
-    /** Of the usual cost. */
+    /** A hash with the default cost. */
     private static final String SLOW = "$2a$10$E6p4L.Mp4.wnVp7UfwgyFO0j/738ixUuie3Q9cO2Sc5qqhuoGg3L2";
 
     private InMemoryNode node;
@@ -225,7 +225,7 @@ final class AccessWireTest {
         return method.equals("HEAD") ? client.head() : client.answer();
     }
 
-    /** None for nobody. */
+    /** Builds the credentials header; an empty {@code who} sends no credentials. */
     private static String authorization(String who) {
         String encoded = Base64.getEncoder().encodeToString(who.getBytes(UTF_8));
         return "Authorization:" + (who.isEmpty() ? "" : " Basic " + encoded);

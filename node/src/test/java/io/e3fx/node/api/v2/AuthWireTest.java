@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** {@code /v2/auth} where rights are not checked; the recorded conversations say the rest. */
+/** Tests {@code /v2/auth} apart from authorization. The recorded cases cover the rest. */
 final class AuthWireTest extends WireTest {
     private static final String TOO_LONG = "the request body is longer than 1048576 bytes";
 

@@ -23,7 +23,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The user in a client's certificate; here it is {@code client}. The guest may read {@code /pub}. */
+/**
+ * Tests authentication with a client certificate whose common name is {@code client}. The guest can read {@code /pub}.
+ */
 final class CertificateUserTest {
     private static final V2PasswordHash HASH =
             new V2PasswordHash("$2b$04$ZcdLW/If27j0/hoUDYxP..R7PUzsTUqTKqM2YIcVB9lfOmvnfNuzy");

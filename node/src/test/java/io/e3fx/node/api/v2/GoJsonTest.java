@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What the real etcd took for JSON and what not. */
+/** The expectations match the JSON that a real etcd accepted and rejected. */
 class GoJsonTest {
     @ParameterizedTest
     @ValueSource(

@@ -22,12 +22,15 @@ class PasswordsTest {
     private static final String LONG = "x".repeat(71);
     private static final Auth AUTH = Auth.of(Auth.Phase.ENABLED);
 
-    /** That of the password {@code s:t}, made by etcd. */
+    /** A user with etcd's hash of the password {@code s:t}. */
     private static final V2User ETCDS = user("$2a$10$E6p4L.Mp4.wnVp7UfwgyFO0j/738ixUuie3Q9cO2Sc5qqhuoGg3L2");
 
     private final Passwords passwords = new Passwords(new V2Limits.Passwords(1, 2, 10), Bcrypt.THREADS);
 
-    /** Made and checked by etcd 3.4.23: of the long ones X stands for 71 letters, N for a zero byte. */
+    /**
+     * The hashes were created and verified by etcd 3.4.23. In the passwords, X stands for 71 letters and N for a zero
+     * byte.
+     */
     @ParameterizedTest
     @CsvSource({
         "$2a$10$E6p4L.Mp4.wnVp7UfwgyFO0j/738ixUuie3Q9cO2Sc5qqhuoGg3L2, s:t, s",

@@ -10,7 +10,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The texts are what etcd 3.4.23 answered. */
+/** The expected messages were recorded from etcd 3.4.23. */
 class PeerUrlsBodyTest {
     @Test
     void theUrlsAreReadInTheirOrder() throws Exception {

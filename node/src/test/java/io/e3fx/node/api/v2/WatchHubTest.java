@@ -209,7 +209,7 @@ final class WatchHubTest {
             set("/a", large);
         }
 
-        // An event holds the value before it too, so one fills an eighth of 16 MiB.
+        // An event also holds the previous value, so each event takes an eighth of the 16 MiB.
         assertThat(register("/a", WatchScope.Depth.NODE, 5, Span.ONCE))
                 .isEqualTo(new WatchRegistration.Outdated(new StoreError(
                         V2ErrorCode.EVENT_INDEX_CLEARED, Bytes.of("the requested history has been cleared [6/5]"), 6)));
@@ -302,7 +302,7 @@ final class WatchHubTest {
         writer.start();
         assertThat(begun.await(10, TimeUnit.SECONDS)).isTrue();
 
-        // Each event is asked for by its index: some come from the history, some from the line.
+        // Request each event by its index: some come from the history, others from a registered watcher.
         for (long waitIndex = 2; waitIndex < 2 + writes; waitIndex++) {
             assertThat(nextOf("/a", waitIndex)).isEqualTo("set /a " + waitIndex);
         }
@@ -334,7 +334,7 @@ final class WatchHubTest {
         apply(new Command.OfKey(new KeyCommand.Set(KeyPath.of(key), content, Expiry.NEVER), NOW));
     }
 
-    /** As one entry of the log does it. */
+    /** Sets several keys in one log entry. */
     private void setAtOnce(int keys) {
         List<KeyChange.Applied> changes = new ArrayList<>();
         for (int i = 0; i < keys; i++) {

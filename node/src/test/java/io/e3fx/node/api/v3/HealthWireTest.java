@@ -17,7 +17,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** The services Health and Maintenance over gRPC. */
+/** Tests the Health and Maintenance services over gRPC. */
 @Timeout(60)
 class HealthWireTest {
     private V3Server server;

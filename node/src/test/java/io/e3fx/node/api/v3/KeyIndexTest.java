@@ -51,7 +51,10 @@ class KeyIndexTest {
         return readers;
     }
 
-    /** Of few letters, the lowest byte among them; some are longer than any beginning that is looked up. */
+    /**
+     * Returns a random key from a small alphabet that includes the zero byte. Some keys exceed the maximum indexed
+     * prefix.
+     */
     private ByteString key() {
         String start = random.nextInt(4) == 0 ? "a".repeat(LONG) : "";
         return ByteString.of(start

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** The services Lock and Election over gRPC, as the cases of 10-lock-election.json pin them. */
+/** Tests the Lock and Election services over gRPC against the cases in 10-lock-election.json. */
 @Timeout(60)
 class LockQueueWireTest {
     private static final ByteString NAME = ByteString.copyFromUtf8("n");
@@ -205,7 +205,7 @@ class LockQueueWireTest {
 
     private static void await(BooleanSupplier condition) {
         while (!condition.getAsBoolean()) {
-            LockSupport.parkNanos(1_000_000); // The timeout of the test ends it.
+            LockSupport.parkNanos(1_000_000); // Bounded by the test's timeout.
         }
     }
 }

@@ -7,7 +7,7 @@ import io.e3fx.node.WireTest;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
 
-/** The services Cluster and Maintenance as JSON, from a client to the state and back. */
+/** Tests the Cluster and Maintenance services end to end through the JSON gateway. */
 class MaintenanceWireTest extends WireTest {
     private static final String HEADER =
             "\"cluster_id\":\"14841639068965178418\",\"member_id\":\"10276657743932975437\"";

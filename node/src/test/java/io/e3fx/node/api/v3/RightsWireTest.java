@@ -49,7 +49,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.springframework.security.crypto.bcrypt.BCrypt;
 
-/** Rights over gRPC. The user ann may read and write the key a. */
+/** Tests permissions over gRPC. User "ann" can read and write key "a". */
 @Timeout(60)
 class RightsWireTest {
     private static final io.e3fx.node.v3.ByteString A = io.e3fx.node.v3.ByteString.of("a");
@@ -72,7 +72,7 @@ class RightsWireTest {
         server.apply(new V3AuthChange.Enable());
     }
 
-    /** Of the least cost that there is. */
+    /** Hashes with the minimum bcrypt cost. */
     private static V3PasswordHash quickHash(String password) {
         return new V3PasswordHash(BCrypt.hashpw(password, BCrypt.gensalt(4)));
     }
@@ -82,7 +82,10 @@ class RightsWireTest {
         server.close();
     }
 
-    /** Health and Watch are left out: the one is for all, the other refuses in a message (case auth-watch-no-token). */
+    /**
+     * Omits Health, which is public, and Watch, which reports a denial in a response message (case
+     * auth-watch-no-token).
+     */
     private static Stream<MethodDescriptor> methods() {
         return Stream.of(
                         AuthProto.getDescriptor(),

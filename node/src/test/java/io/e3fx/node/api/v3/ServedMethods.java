@@ -29,7 +29,7 @@ import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
 
-/** The methods of a member that keeps all in memory, called without a server. */
+/** Calls the v3 methods of an in-memory member directly, without a server. */
 final class ServedMethods {
     final InMemoryConsensus consensus;
     final InMemoryAdministration administration;
@@ -73,12 +73,12 @@ final class ServedMethods {
         methods.addAll(HealthService.methods());
     }
 
-    /** The answer to a request, which must not be refused. */
+    /** Returns the response to a request that must succeed. */
     <R extends Message> R answer(String path, Message request, Class<R> type) {
         return type.cast(((AnswerStream.Next.Answer<?>) first(path, request)).message());
     }
 
-    /** What a request is refused with. */
+    /** Returns the status of a request that must be rejected. */
     CallStatus refusal(String path, Message request) {
         return ((AnswerStream.Next.End<?>) first(path, request)).status();
     }

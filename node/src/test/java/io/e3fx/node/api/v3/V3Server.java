@@ -25,7 +25,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.apache.ratis.thirdparty.io.grpc.MethodDescriptor.MethodType;
 
-/** A member that keeps all in memory and serves the v3 API, and a client of it. */
+/** An in-memory member that serves the v3 API, with a connected client. */
 final class V3Server implements AutoCloseable {
     private final ServedMethods served = new ServedMethods();
     private final Lessor lessor;
@@ -57,26 +57,26 @@ final class V3Server implements AutoCloseable {
     }
 
     /**
-     * Starts one.
+     * Starts a server.
      *
-     * @param nanoTime the clock that leases end by
+     * @param nanoTime the clock for lease expiry
      */
     static V3Server start(LongSupplier nanoTime) throws IOException {
         return new V3Server(0, nanoTime, WatchSettings.DEFAULT);
     }
 
-    /** Starts one for streams. */
+    /** Starts a server with the given watch settings. */
     static V3Server start(WatchSettings watching) throws IOException {
         return new V3Server(0, System::nanoTime, watching);
     }
 
-    /** Begins a call. */
+    /** Starts a call. */
     <Q extends Message, R extends Message> ListeningClient<Q, R> call(
             String method, MethodType type, Q request, R emptyAnswer) {
         return call(method, type, request, emptyAnswer, Map.of());
     }
 
-    /** Begins a call with metadata. */
+    /** Starts a call with metadata. */
     <Q extends Message, R extends Message> ListeningClient<Q, R> call(
             String method, MethodType type, Q request, R emptyAnswer, Map<String, String> metadata) {
         var call = new ListeningClient<Q, R>(client, GrpcClient.method(method, type, request, emptyAnswer), metadata);
@@ -84,14 +84,14 @@ final class V3Server implements AutoCloseable {
         return call;
     }
 
-    /** Begins a call with a single request. */
+    /** Starts a call and sends its only request. */
     <Q extends Message, R extends Message> ListeningClient<Q, R> ask(String method, Q request, R emptyAnswer) {
         var call = call(method, MethodType.UNARY, request, emptyAnswer);
         call.sentAll();
         return call;
     }
 
-    /** Does what clients of the service KV could do, too. */
+    /** Applies a request directly, bypassing the KV service. */
     void apply(V3Request<?> request) {
         var _ = served.consensus.propose(new Command.OfV3<>(request, Instant.EPOCH));
     }
@@ -109,12 +109,11 @@ final class V3Server implements AutoCloseable {
         return served.consensus.applied().state().v3();
     }
 
-    /** From now on nobody leads. */
     void loseLeader() {
         served.consensus.loseLeader();
     }
 
-    /** What happens every half a second. */
+    /** Runs the lessor's tick, which a real member does every 500 ms. */
     void tick() {
         lessor.tick();
     }
@@ -125,7 +124,7 @@ final class V3Server implements AutoCloseable {
         server.close();
     }
 
-    /** Serves on the port that is the only argument until the process ends, for the recorded cases. */
+    /** Serves on the port given as the only argument until the process exits. Used to replay the recorded cases. */
     public static void main(String[] args) throws IOException {
         V3Server member = new V3Server(Integer.parseInt(args[0]), System::nanoTime, WatchSettings.DEFAULT);
         long tick = Duration.ofMillis(500).toMillis();

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Watches by grpc-java. */
+/** Tests watches with grpc-java as the client. */
 @Timeout(60)
 class V3WatchWireTest {
     private static final Map<String, String> HAS_LEADER = Map.of("hasleader", "true");
@@ -45,7 +45,7 @@ class V3WatchWireTest {
         server.close();
     }
 
-    /** More is written than the connection holds, while the client reads at its own pace. */
+    /** Writes more than the connection can buffer while the client reads slowly. */
     @Test
     void slowClientsMissNothing() throws Exception {
         int writes = 3000;

@@ -22,8 +22,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Clients that read now and then watch a store that random requests change and compact, often many in one entry of the log. What each
- * watcher hears is compared with all that has ever changed. The seeds are fixed; {@code -De3fx.seed=} tries another one.
+ * Clients read intermittently while random requests, often many per log entry, change and compact the store. Each
+ * watcher's events are compared with the complete history. The seeds are fixed; {@code -De3fx.seed=} selects another
+ * one.
  */
 class WatchModelTest {
     private static final int STEPS = 3000;
@@ -31,14 +32,14 @@ class WatchModelTest {
     private final WatchedStore store = new WatchedStore();
     private final List<Client> clients = Stream.generate(Client::new).limit(4).toList();
 
-    /** All changes that there ever were, in order: compaction does not reach them. */
+    /** Every change in order, unaffected by compaction. */
     private final List<Change> history = new ArrayList<>();
 
     private final Map<ByteString, KeyValue> live = new HashMap<>();
     private int heard;
     private int compacted;
 
-    /** A change, and as a watcher hears of it that wants the pair before. */
+    /** A change and the event that a watcher with {@code prev_kv} receives for it. */
     private record Change(int position, KeyValue kv, Event event) {}
 
     @ParameterizedTest
@@ -81,7 +82,7 @@ class WatchModelTest {
         }
     }
 
-    /** Now, or a revision that is not far away. */
+    /** Picks a start revision: either now or a nearby revision. */
     private long start(Random random) {
         long near = store.keyspace().revision() + 5 - random.nextInt(40);
         return random.nextBoolean() ? 0 : Math.max(near, 0);
@@ -133,14 +134,14 @@ class WatchModelTest {
         }
     }
 
-    /** What a watcher has to hear. */
+    /** Tracks the events that a watcher must receive. */
     private final class Listener {
         private final KeyRange keys;
         private final long start;
 
         private final boolean beganInThePast;
 
-        /** How much of the history is told. */
+        /** The position in the history up to which events have been received. */
         private int told;
 
         Listener(KeyRange keys, long start, boolean beganInThePast) {
@@ -149,7 +150,7 @@ class WatchModelTest {
             this.beganInThePast = beganInThePast;
         }
 
-        /** The changes that it has not heard of. */
+        /** Returns the changes that the watcher has not received yet. */
         List<Change> left() {
             return history.subList(told, history.size()).stream()
                     .filter(change -> change.kv().modRevision() >= start
@@ -171,12 +172,15 @@ class WatchModelTest {
             assertSeen(answer.getHeader().getRevision());
         }
 
-        /** A promise: it has heard of all changes up to this revision. */
+        /** Asserts that the watcher has received all changes up to this revision. */
         void assertSeen(long revision) {
             assertThat(left()).allMatch(change -> change.kv().modRevision() > revision);
         }
 
-        /** It can't go on: something that it wants is compacted, or may be if it has not read its past yet. */
+        /**
+         * Asserts that compaction removed a change that the watcher still needed. Not checked for a watcher that
+         * started in the past.
+         */
         void assertMissed(long compactRevision) {
             if (!beganInThePast) {
                 assertThat(left()).anyMatch(change -> change.kv().modRevision() < compactRevision);

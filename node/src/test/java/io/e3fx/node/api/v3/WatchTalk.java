@@ -19,14 +19,14 @@ import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
 
-/** A stream of watchers without a client: the test takes its turns. */
+/** Drives a watch stream directly, without a client or server. */
 final class WatchTalk implements Call {
-    /** One for each time that the stream wanted a turn. */
+    /** One permit for each wake-up that the stream requested. */
     final Semaphore wakeUps = new Semaphore(0);
 
     final BidiStream<WatchRequest, Message> stream;
 
-    /** Who the client is. */
+    /** The user in the client certificate. */
     Optional<String> user = Optional.empty();
 
     WatchTalk(WatchedStore store) {
@@ -37,7 +37,7 @@ final class WatchTalk implements Call {
         this(store, store.methods.context, progressInterval);
     }
 
-    /** With a member that may not serve yet. */
+    /** Uses the given context, whose member may not be ready yet. */
     WatchTalk(WatchedStore store, ServiceContext context, Duration progressInterval) {
         stream = new WatcherStream(this, context, store.methods.feed, progressInterval);
     }
@@ -67,7 +67,7 @@ final class WatchTalk implements Call {
         return answered(creation(request));
     }
 
-    /** What the stream says right after a request. */
+    /** Sends a request and returns the next response. */
     WatchResponse answered(WatchRequest request) {
         send(request);
         return next().orElseThrow();
@@ -87,7 +87,7 @@ final class WatchTalk implements Call {
         };
     }
 
-    /** All that the stream has to say now. */
+    /** Returns all responses that are currently available. */
     List<WatchResponse> rest() {
         List<WatchResponse> answers = new ArrayList<>();
         for (var next = next(); next.isPresent(); next = next()) {
@@ -120,7 +120,7 @@ final class WatchTalk implements Call {
                 .build();
     }
 
-    /** An answer in short: ID, revision, what it is, and its events as {@code key=value} or {@code -key}. */
+    /** Summarizes a response: watch ID, revision, kind, and events as {@code key=value} or {@code -key}. */
     static String inShort(WatchResponse answer) {
         StringBuilder text = new StringBuilder();
         text.append(answer.getWatchId()).append('@').append(answer.getHeader().getRevision());

@@ -10,12 +10,12 @@ import java.time.Instant;
 import java.util.Arrays;
 import java.util.Set;
 
-/** A store in memory that streams can watch, and short forms of what changes it. */
+/** An in-memory store for watch tests, with helpers that change it. */
 final class WatchedStore {
     final ServedMethods methods = new ServedMethods();
     final InMemoryConsensus consensus = methods.consensus;
 
-    /** Carries these out as one entry of the log. */
+    /** Applies the requests as one log entry. */
     void apply(V3Request<?>... requests) {
         var _ = consensus.applyTogether(Arrays.stream(requests)
                 .<Command<?>>map(request -> new Command.OfV3<>(request, Instant.EPOCH))

@@ -36,7 +36,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** Streams of watchers as values: what is asked, what changes, what they say. */
+/** Tests the responses of a watch stream to requests and store changes, without a network. */
 class WatcherStreamTest {
     private final WatchedStore store = new WatchedStore();
     private final WatchTalk talk = new WatchTalk(store);
@@ -347,7 +347,7 @@ class WatcherStreamTest {
         assertThat(WatchTalk.inShort(talk.create(request))).isEqualTo(answer);
     }
 
-    /** In the order of their IDs: between watchers there is none. */
+    /** Compares the responses sorted by watch ID, because the order between watchers is unspecified. */
     private void assertSays(String... answers) {
         assertThat(talk.rest().stream().sorted(comparingLong(WatchResponse::getWatchId)))
                 .extracting(WatchTalk::inShort)

@@ -14,11 +14,11 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Names as Ratis gives them; what is in the files matters to {@link RaftLogTailTest}. */
+/** Tests the handling of Ratis's segment names; see {@link RaftLogTailTest} for segment contents. */
 class LogFilesTest {
     private static final byte[] HEADER = "RaftLog1".getBytes(US_ASCII);
 
-    /** Of length 1, with any byte and any checksum but the right one. */
+    /** A segment with a one-byte record whose checksum is wrong. */
     private static final byte[] DAMAGED = {'R', 'a', 'f', 't', 'L', 'o', 'g', '1', 1, 7, 1, 1, 1, 1};
 
     private static final Path SNAPSHOTS = Path.of("snapshots");

@@ -21,10 +21,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Logs that a real member wrote, and what a power cut may make of their end. */
+/** Simulates torn writes and corruption in logs written by a real member. */
 @Timeout(value = 2, unit = TimeUnit.MINUTES)
 class RaftLogTailTest {
-    /** A record of 100 bytes begins so: its length, and the first of its bytes. */
+    /** The start of a 100-byte record: its length and first few bytes. */
     private static final byte[] RECORD_OF_100 = {100, 10, 20, 30, 40, 50, 60, 70, 80};
 
     private static final int HEADER_BYTES = 8;
@@ -53,7 +53,7 @@ class RaftLogTailTest {
         }
     }
 
-    /** More than is read from the file at once, and not by whole records. */
+    /** The log is larger than the read buffer, and records span buffer boundaries. */
     @Test
     void theEndOfALargeLogIsFound() throws Exception {
         try (RaftCluster cluster = new RaftCluster(folder, 1, NO_SNAPSHOTS)) {
@@ -145,7 +145,7 @@ class RaftLogTailTest {
         }
     }
 
-    /** The records behind the hole may have been acknowledged. */
+    /** The records after the hole may have been acknowledged. */
     @Test
     void aHoleWithWholeRecordsBehindItIsDamageAndItsPlaceIsNamed() throws Exception {
         try (RaftCluster cluster = new RaftCluster(folder, 1, NO_SNAPSHOTS)) {
@@ -171,7 +171,7 @@ class RaftLogTailTest {
         try (RaftCluster cluster = new RaftCluster(folder, 1, NO_SNAPSHOTS)) {
             MemberId id = write(cluster);
             cluster.start(id);
-            // The term is another one, and so is the file.
+            // A new term starts a new segment.
             cluster.set(id, "/after", "1");
             cluster.stop(id);
             Path closed = openFile().resolveSibling(closedFile());
@@ -249,7 +249,10 @@ class RaftLogTailTest {
         }
     }
 
-    /** Behind the last record: by its length, for its checksum may end with a zero, as what is behind it. */
+    /**
+     * Finds the end of the last record from the record lengths, because a checksum may end in a zero byte that looks
+     * like padding.
+     */
     private static long endOf(Path file) throws IOException {
         ByteBuffer bytes = ByteBuffer.wrap(Files.readAllBytes(file)).position(HEADER_BYTES);
         while (bytes.hasRemaining() && bytes.get(bytes.position()) != 0) {

@@ -30,10 +30,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** With the log of a real member, which hears of entries by calls in the name of its leader. */
+/** Sends entries to a real member's log, acting as its leader. */
 @Timeout(60)
 class SerialFollowerOnDiskTest {
-    /** The leader sends again what was refused at first, with what came in meanwhile behind it. */
+    /** The leader resends the rejected entries, followed by newer ones. */
     @Test
     void aMemberHasOnItsDiskWhatItAcknowledges(@TempDir Path folder) throws Exception {
         try (RaftCluster cluster = new RaftCluster(folder, 3, 1_000_000)) {
@@ -50,9 +50,7 @@ class SerialFollowerOnDiskTest {
         }
     }
 
-    /**
-     * Ratis counts one entry too many where a request begins with the log: it takes the follower's own entry for a sent one.
-     */
+    /** If a request starts at the beginning of the log, Ratis commits one entry too many: the follower's own. */
     @Test
     void onlyWhatTheLeaderSentIsCommitted(@TempDir Path folder) throws Exception {
         try (RaftCluster cluster = new RaftCluster(folder, 3, 1_000_000)) {
@@ -112,7 +110,7 @@ class SerialFollowerOnDiskTest {
         }
     }
 
-    /** One piece late, from a leader that is none any more, and one before the last. */
+    /** Sends a late chunk from a deposed leader, and a non-final chunk. */
     @Test
     void aSnapshotThatIsNotHereChangesNoConfiguration(@TempDir Path folder) throws Exception {
         try (RaftCluster cluster = new RaftCluster(folder, 3, 1_000_000)) {
@@ -132,7 +130,10 @@ class SerialFollowerOnDiskTest {
         }
     }
 
-    /** As with a member that was about to catch up when the leader changed, and the next one had no entries before the snapshot. */
+    /**
+     * This happens if the leader changes while a member catches up, and the new leader has purged the entries before
+     * its snapshot.
+     */
     @Test
     void aLogThatGoesOnBehindASnapshotNeedsNone(@TempDir Path folder) throws Exception {
         try (RaftCluster cluster = new RaftCluster(folder, 3, 1_000_000)) {
@@ -162,7 +163,7 @@ class SerialFollowerOnDiskTest {
         }
     }
 
-    /** One of the others, to a member that runs alone. */
+    /** Starts one member and returns a fake leader with a peer's ID. */
     private static Leader leader(RaftCluster cluster) throws IOException {
         MemberId self = cluster.ids().get(1);
         cluster.start(self);
@@ -171,13 +172,13 @@ class SerialFollowerOnDiskTest {
         return new Leader(cluster.ids().getFirst(), self, follower, division);
     }
 
-    /** Sends to a follower in the name of a leader; hears up to where its log was on the disk when it answered. */
+    /** Sends requests to a follower as its leader, and reports the follower's flush index at each response. */
     private record Leader(MemberId self, MemberId member, RaftServer follower, RaftServer.Division division) {
         CompletableFuture<Long> send(long... indexes) throws IOException {
             return sendCommitted(RaftLog.INVALID_LOG_INDEX, indexes);
         }
 
-        /** With the leader's commit index. */
+        /** Sends entries with the given leader commit index. */
         CompletableFuture<Long> sendCommitted(long committed, long... indexes) throws IOException {
             return send(TERM, committed, logEntries(indexes));
         }

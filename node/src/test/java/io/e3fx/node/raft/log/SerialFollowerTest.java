@@ -159,7 +159,7 @@ class SerialFollowerTest {
         assertThat(follower.requestVote(question)).isSameAs(vote);
     }
 
-    /** A cut makes room for entries that the log would take for forced while it is on its way to the disk. */
+    /** While a truncation is pending, the log wrongly counts the replacement entries as synced. */
     @Test
     void whoAsksForVotesHasItsLogAndItsOwnVoteOnTheDisk() throws Exception {
         flushed.set(6);
@@ -181,7 +181,9 @@ class SerialFollowerTest {
         candidate.prepareElection(question.toBuilder().setPreVote(true).build());
     }
 
-    /** The candidate has heard of a leader: the thread that takes the leader's entries waits for the end of the candidacy. */
+    /**
+     * When a candidate learns of a leader, the thread that appends the leader's entries waits for the candidacy to end.
+     */
     @Test
     void whoStandsForNoElectionAnyMoreWaitsForNoDisk() throws Exception {
         underWay();
@@ -275,7 +277,7 @@ class SerialFollowerTest {
                 .build();
     }
 
-    /** Ratis drops what still waits for the disk then, and never answers. */
+    /** Ratis drops the pending appends without a response. */
     @Test
     void aSnapshotEndsWhatWaitsForTheLogThatItReplaces() throws Exception {
         underWay();
@@ -291,7 +293,7 @@ class SerialFollowerTest {
         assertThat(follower.appendEntriesAsync(entries(7))).isCompletedWithValue(REPLY);
     }
 
-    /** The log is as it was, and what waits for the disk does so rightly. */
+    /** The log is unchanged, so pending appends must keep waiting. */
     @Test
     void aSnapshotThatIsNotTakenEndsNothing() throws Exception {
         CompletableFuture<AppendEntriesReplyProto> first = underWay();
@@ -405,7 +407,7 @@ class SerialFollowerTest {
         };
     }
 
-    /** A stand-in for a part of Ratis, by the names of the called methods. */
+    /** Creates a proxy for a Ratis interface that dispatches on the method name. */
     private <T> T stand(Class<T> type, Answers answers) {
         return type.cast(Proxy.newProxyInstance(
                 type.getClassLoader(), new Class<?>[] {type}, (_, method, arguments) -> {

@@ -248,7 +248,7 @@ class SnapshotFilesTest {
         assertThat(files.getTmpDir().list()).hasSize(1);
     }
 
-    /** Each turn of Ratis' log appenders asks for it. */
+    /** Ratis's log appenders query the newest snapshot on every iteration. */
     @Test
     void theNewestIsKnownWithoutALookAtTheFolder() throws Exception {
         SnapshotFiles files = new SnapshotFiles(folder, 2);
@@ -266,7 +266,7 @@ class SnapshotFilesTest {
         assertThat(files.getTmpDir()).isEmptyDirectory();
     }
 
-    /** Does what Ratis does with one file from a leader. */
+    /** Simulates Ratis receiving a snapshot file from a leader. */
     private Path transfer(SnapshotFiles files, String name, Applied applied) throws Exception {
         Path other = temporary.resolve("leader").resolve(name);
         new SnapshotFiles(other, 1).write(applied);

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The file of a real member, and what a power cut may make of it. */
+/** Simulates the effects of a power failure on a real member's term file. */
 @Timeout(value = 2, unit = TimeUnit.MINUTES)
 class TermFileTest {
     private static final long NO_SNAPSHOTS = 1_000_000;

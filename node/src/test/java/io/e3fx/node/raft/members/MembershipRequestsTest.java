@@ -31,7 +31,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-/** The refusals are etcd 3.4's; the messages stand in its source. */
+/** The expected errors and messages come from the etcd 3.4 source. */
 class MembershipRequestsTest {
     private static final Instant NOW = Instant.EPOCH;
     private static final String NOT_ENOUGH = "etcdserver: re-configuration failed due to not enough started members";
@@ -283,7 +283,7 @@ class MembershipRequestsTest {
         }
     }
 
-    /** Founders that have all published; applies at once. */
+    /** A cluster whose initial members have all published their attributes. Applies commands immediately. */
     private static final class FakeConsensus implements Consensus {
         private final List<MemberId> ids = new ArrayList<>();
         private State state;

@@ -41,7 +41,7 @@ class StartupQuorumTest {
         assertThat(startupQuorum.isDone(THREE)).isTrue();
     }
 
-    /** After a start a member may know the voters wrongly. */
+    /** After a restart, a member's voter list may be stale. */
     @Test
     void inTheEndNobodyIsWaitedFor() {
         nanos += 29;

@@ -40,7 +40,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The calls that a program which is no member can make at the peer port. */
+/** Tests the peer port with calls from a non-member. */
 @Timeout(value = 2, unit = TimeUnit.MINUTES)
 class PeerCallHandlerTest {
     /** Far below any request timeout. */

@@ -128,7 +128,7 @@ class PeerSecurityTest {
         }
     }
 
-    /** Trusts the member, and shows nothing. */
+    /** Connects as a client that trusts the member but presents no certificate. */
     private static void assertNobodyIsKeptOut(String address) throws Exception {
         int port = Integer.parseInt(address.substring(address.lastIndexOf(':') + 1));
         try (Socket nobody = TestTls.client("").getSocketFactory().createSocket("127.0.0.1", port)) {
@@ -199,7 +199,7 @@ class PeerSecurityTest {
             assertKeptOut(cluster, address, other);
             replace(authorities, "ca.pem");
             assertLetIn(cluster, address, other);
-            // It could resume its session, but is asked again.
+            // The client could resume its TLS session, but must be verified again.
             replace(authorities, "stranger.pem");
             assertKeptOut(cluster, address, other);
         }
@@ -209,7 +209,7 @@ class PeerSecurityTest {
         Files.copy(TestTls.file(by), file, StandardCopyOption.REPLACE_EXISTING);
     }
 
-    /** Each on a connection of its own. */
+    /** Uses a new connection for each call. */
     private static void assertLetIn(RaftCluster cluster, String address, Optional<PeerTls> security) {
         assertAnswer(cluster, address, security, "invalid batch for this protocol version");
     }

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Connections that stand and over which nothing comes any more, as after a network that swallowed packets. */
+/** Tests connections that stay open but deliver nothing, as after prolonged packet loss. */
 @Timeout(value = 1, unit = TimeUnit.MINUTES)
 final class SilentMemberTest {
     @TempDir
@@ -60,7 +60,7 @@ final class SilentMemberTest {
                 .join();
     }
 
-    /** Passes bytes on, until it keeps those of the connections that it has. */
+    /** A TCP relay that can be made to drop all traffic on its existing connections. */
     private static final class Relay implements AutoCloseable {
         private final ServerSocket listening = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
         private final List<Socket> sockets = new CopyOnWriteArrayList<>();

@@ -21,7 +21,7 @@ class VoteRequestsTest {
     private final List<String> sent = new ArrayList<>();
     private int failures;
 
-    /** Ratis may stand for election before it could be told not to, and ends when it is answered that it has no vote. */
+    /** Ratis may campaign before its elections are paused, and shuts down if a peer responds that it is not a voter. */
     @Test
     void whoMayNotStandForElectionAsksForNoVote() throws IOException {
         Queue<Standing> standings = new ArrayDeque<>(List.of(Standing.REFUSED, Standing.FREE));

@@ -21,7 +21,7 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * The administration of a member beyond etcd's API (docs/administration.md). Thread-safe; blocks and throws as {@link
+ * A client for the e3fx admin API of a member (docs/administration.md). Thread-safe; blocks and throws as {@link
  * V2Client} does.
  */
 public final class AdminClient implements AutoCloseable {
@@ -32,11 +32,10 @@ public final class AdminClient implements AutoCloseable {
     private final Failover failover;
 
     /**
-     * A client of one member.
+     * Creates a client for one member.
      *
-     * @param member where it listens for clients
-     * @param token the content of its file {@code admin-token}, which changes with each start
-     * @param limits the bounds
+     * @param member the member's client URL
+     * @param token the content of the member's {@code admin-token} file, which changes with each start
      */
     public AdminClient(Endpoint member, String token, ClientLimits limits) {
         this.transport = new Transport(ClientOptions.defaults().withLimits(limits), Optional.of("Bearer " + token));
@@ -44,20 +43,19 @@ public final class AdminClient implements AutoCloseable {
     }
 
     /**
-     * Makes this member leader, and returns when it leads and serves.
+     * Transfers leadership to this member and waits until it is ready.
      *
-     * @throws RefusedException with HTTP status 409 when it is not possible now: there is no leader, or this member is far
-     *     behind
-     * @throws OutcomeUnknownException when it is not known whether the leadership has moved
+     * @throws RefusedException with HTTP status 409 if there is no leader or this member lags too far behind
+     * @throws OutcomeUnknownException if it is unknown whether leadership was transferred
      */
     public void lead() throws EtcdException, InterruptedException {
         var _ = failover.ask(Request.of(Request.Method.POST, PATH + "leader"), Answer::text);
     }
 
     /**
-     * Takes a snapshot of this member's state, with all that was committed before, and returns where the member keeps it for a while.
+     * Takes a snapshot that includes all committed writes, and returns its temporary location on the member.
      *
-     * @throws RefusedException with HTTP status 409 when it is out of touch with a majority
+     * @throws RefusedException with HTTP status 409 if the member has no quorum
      */
     public Path snapshot() throws EtcdException, InterruptedException {
         Request request = Request.of(Request.Method.POST, PATH + "snapshot").query("quorum", "true");
@@ -97,20 +95,21 @@ public final class AdminClient implements AutoCloseable {
     }
 
     /**
-     * The faults on purpose.
+     * Returns the injected faults.
      *
-     * @throws RefusedException with HTTP status 409 when it was started without {@code --fault-injection}
+     * @throws RefusedException with HTTP status 409 if the member was started without {@code --fault-injection}
      */
     public MemberFaults faults() throws EtcdException, InterruptedException {
         return ask(Request.get(PATH + "faults"));
     }
 
     /**
-     * Begins a fault between the member and all others, in both directions, beside those that there are; the same one again
-     * only gets a new end.
+     * Injects an additional fault between this member and all its peers, in both directions. Injecting the same fault
+     * again only resets its expiry.
      *
-     * @param lasting after that it ends by itself; 1 ms to 1 h
-     * @throws RefusedException with HTTP status 409 when it was started without {@code --fault-injection}, or has 64 faults
+     * @param lasting the time until the fault expires, from 1 ms to 1 h
+     * @throws RefusedException with HTTP status 409 if the member was started without {@code --fault-injection}, or
+     *     already has 64 faults
      */
     public MemberFaults begin(Effect effect, Duration lasting) throws EtcdException, InterruptedException {
         Request request = Request.of(Request.Method.POST, PATH + "faults");
@@ -123,15 +122,15 @@ public final class AdminClient implements AutoCloseable {
         return ask(complete.query("lastingMillis", Long.toString(lasting.toMillis())));
     }
 
-    /** Ends all faults; the clock stays as it is. Refused as {@link #faults} is. */
+    /** Removes all faults except the clock shift. Rejected in the same cases as {@link #faults}. */
     public MemberFaults heal() throws EtcdException, InterruptedException {
         return ask(Request.of(Request.Method.DELETE, PATH + "faults"));
     }
 
     /**
-     * Sets by how much the clock is wrong that requests are stamped with. Refused as {@link #faults} is.
+     * Sets the offset of the clock that timestamps requests. Rejected in the same cases as {@link #faults}.
      *
-     * @param shift either way; zero makes it right
+     * @param shift positive or negative; zero resets the clock
      */
     public MemberFaults shiftClock(Duration shift) throws EtcdException, InterruptedException {
         return ask(

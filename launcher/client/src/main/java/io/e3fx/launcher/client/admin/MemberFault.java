@@ -4,12 +4,10 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Something that goes wrong on purpose between a member and others, until it ends by itself. Immutable.
+ * An injected network fault between a member and its peers, which expires automatically. Immutable.
  *
- * @param effect what happens
- * @param peerId the other member; absent: all of them
- * @param direction whose calls are meant
- * @param remaining until it ends
+ * @param peerId the affected peer; absent for all peers
+ * @param remaining the time until the fault expires
  */
 public record MemberFault(Effect effect, Optional<String> peerId, Direction direction, Duration remaining) {
 
@@ -22,24 +20,23 @@ public record MemberFault(Effect effect, Optional<String> peerId, Direction dire
         record Refuse() implements Effect {}
 
         /**
-         * Messages are on their way for longer.
+         * Messages are delayed.
          *
-         * @param by 1 ms to 1 min
+         * @param by from 1 ms to 1 min
          */
         record Delay(Duration by) implements Effect {}
     }
 
-    /** The calls that are disturbed. */
+    /** The direction of the affected calls. */
     public enum Direction {
-        /** The calls that others make. */
+        /** Calls from peers to the member. */
         IN,
-        /** The calls that the member itself makes. */
+        /** Calls from the member to its peers. */
         OUT,
-        /** All. */
         BOTH
     }
 
-    /** Whether it lies between the member and all others, in both directions. */
+    /** Whether the fault affects all peers in both directions. */
     public boolean isTotal() {
         return peerId.isEmpty() && direction == Direction.BOTH;
     }

@@ -4,10 +4,10 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * The faults on purpose of a member. Immutable.
+ * The faults injected into a member. Immutable.
  *
- * @param faults in the order in which they began
- * @param clockShift by how much its clock is wrong, either way; zero when it is right
+ * @param faults in the order of injection
+ * @param clockShift the positive or negative clock offset; zero if none
  */
 public record MemberFaults(List<MemberFault> faults, Duration clockShift) {
 
@@ -15,7 +15,7 @@ public record MemberFaults(List<MemberFault> faults, Duration clockShift) {
         faults = List.copyOf(faults);
     }
 
-    /** Whether nothing goes wrong on purpose. */
+    /** Whether there is neither a fault nor a clock shift. */
     public boolean isNone() {
         return faults.isEmpty() && clockShift.isZero();
     }

@@ -3,11 +3,9 @@ package io.e3fx.launcher.client.admin;
 import java.util.List;
 
 /**
- * The size of a member's v3 store, history included.
+ * The size of a member's v3 store, including history, and its quota.
  *
- * @param usedBytes what it takes
- * @param quotaBytes what it may take
- * @param alarms the active alarms by etcd's names, such as NOSPACE
+ * @param alarms etcd's names of the active alarms, such as NOSPACE
  */
 public record SpaceQuota(long usedBytes, long quotaBytes, List<String> alarms) {
     public SpaceQuota {

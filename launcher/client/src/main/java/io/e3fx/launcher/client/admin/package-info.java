@@ -1,4 +1,4 @@
-/** The administration of our members beyond etcd's API. */
+/** A client for the admin API that e3fx members offer in addition to etcd's API. */
 @NullMarked
 package io.e3fx.launcher.client.admin;
 

@@ -15,32 +15,26 @@ import java.util.function.Function;
 import java.util.function.LongConsumer;
 
 /**
- * An answer whose body was not read yet. Confined to one thread, but for {@link #close}.
+ * An HTTP response whose body has not been read yet. Confined to one thread, except for {@link #close}.
  *
- * @param endpoint the endpoint that answered
- * @param status the HTTP status
- * @param headers the headers
- * @param body the unread body
- * @param limits the bounds for reading it
+ * @param limits the limits for reading the body
  */
 public record Answer(Endpoint endpoint, int status, HttpHeaders headers, BodyStream body, ClientLimits limits)
         implements AutoCloseable {
 
-    /** Reads what was asked for out of a successful answer. */
+    /** Decodes a successful response. */
     @FunctionalInterface
     public interface Decoder<T> {
         T decode(Answer answer) throws IOException;
     }
 
-    // The most bytes of a text or an error; a longer one is none of etcd's.
+    // The size limit for a text or error body. etcd never sends a longer one.
     private static final int MAX_TEXT_BYTES = 1 << 20;
 
-    /** Whether the status is one of success. */
     public boolean isSuccess() {
         return status >= 200 && status < 300;
     }
 
-    /** Reads the body. */
     public <T> T json(JsonBody.Reader<T> reader) throws IOException {
         return JsonBody.read(body, limits.maxReplyBytes(), reader);
     }
@@ -59,7 +53,7 @@ public record Answer(Endpoint endpoint, int status, HttpHeaders headers, BodyStr
         }
     }
 
-    /** Reads the body, and tells how many bytes of it have come. */
+    /** Reads the body, reporting the number of bytes received so far. */
     public <T> T json(LongConsumer received, JsonBody.Reader<T> reader) throws IOException {
         return JsonBody.read(body, limits.maxReplyBytes(), received, reader);
     }
@@ -69,7 +63,7 @@ public record Answer(Endpoint endpoint, int status, HttpHeaders headers, BodyStr
         return new String(body.readNBytes(MAX_TEXT_BYTES), StandardCharsets.UTF_8).strip();
     }
 
-    /** The body as an error of the API. */
+    /** Parses the body as an etcd API error. */
     public EtcdError error() throws IOException {
         return object(
                 MAX_TEXT_BYTES,
@@ -83,7 +77,7 @@ public record Answer(Endpoint endpoint, int status, HttpHeaders headers, BodyStr
                         json.get("index", Long.class).map(OptionalLong::of).orElseGet(OptionalLong::empty)));
     }
 
-    /** Whether the body is JSON, and not a proxy's page, say. */
+    /** Whether the body is JSON rather than, for example, a proxy's error page. */
     public boolean isJson() {
         return headers.firstValue("Content-Type").orElse("").startsWith("application/json");
     }

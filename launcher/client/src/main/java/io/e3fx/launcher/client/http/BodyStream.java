@@ -22,9 +22,9 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A body as it comes in: read by one thread, which can be interrupted, waits no longer than it was told, and is let go
- * at once when another thread closes the stream. (The JDK's own stream has no time limit.) At most one delivery of the
- * connection waits in here; the rest waits in the connection.
+ * A streaming response body with a read timeout, which the JDK's stream lacks. Read by one thread, which is unblocked
+ * by interruption or when another thread closes the stream. Buffers at most one chunk and applies backpressure to the
+ * connection.
  */
 public final class BodyStream extends InputStream implements BodySubscriber<BodyStream> {
 
@@ -43,24 +43,22 @@ public final class BodyStream extends InputStream implements BodySubscriber<Body
     private final AtomicReference<Flow.@Nullable Subscription> subscription = new AtomicReference<>();
     private volatile boolean closed;
 
-    // Used by the reading thread alone.
+    // Used only by the reading thread.
     private Optional<Duration> idleTimeout;
     private Iterator<ByteBuffer> buffers = List.<ByteBuffer>of().iterator();
     private ByteBuffer current = ByteBuffer.allocate(0);
     private boolean ended;
 
-    /** Creates it, before anything has come. */
     public BodyStream(Scheduler scheduler, Duration idleTimeout) {
         this.scheduler = scheduler;
         this.idleTimeout = Optional.of(idleTimeout);
     }
 
-    /** Sets how long a read waits at most; absent: for ever. For the reading thread. */
+    /** Sets the read timeout; absent for no timeout. Call only on the reading thread. */
     public void idleTimeout(Optional<Duration> timeout) {
         this.idleTimeout = timeout;
     }
 
-    /** Whether {@link #close()} was called. */
     public boolean isClosed() {
         return closed;
     }
@@ -113,7 +111,7 @@ public final class BodyStream extends InputStream implements BodySubscriber<Body
         return count;
     }
 
-    /** Ends the request if it is still under way. Thread-safe. */
+    /** Cancels the request if it is still in flight. Thread-safe. */
     @Override
     public void close() {
         closed = true;

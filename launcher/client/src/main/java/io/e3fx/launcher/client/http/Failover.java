@@ -22,8 +22,8 @@ import java.util.OptionalLong;
 import java.util.function.IntPredicate;
 
 /**
- * Asks the endpoints in turn ({@link EndpointRotation}). Where the connection is for one cluster ({@link ClusterIdentity}), it
- * ignores answers of others, and sends a write only to a member that has just shown that it belongs to the cluster.
+ * Sends HTTP requests to the endpoints in turn ({@link EndpointRotation}). If the connection is pinned to a cluster
+ * ({@link ClusterIdentity}), ignores responses from other clusters and sends writes only to recently verified members.
  * Thread-safe.
  */
 public final class Failover {
@@ -37,7 +37,7 @@ public final class Failover {
     private final Transport transport;
     private final EndpointRotation rotation;
 
-    /** Creates it; the first endpoint is asked first. */
+    /** Starts with the first endpoint. */
     public Failover(List<Endpoint> endpoints, Transport transport) {
         this.transport = transport;
         this.rotation = new EndpointRotation(endpoints, transport.writing());
@@ -57,12 +57,12 @@ public final class Failover {
         return transport.scheduler();
     }
 
-    /** Sends a request and reads the whole answer. */
+    /** Sends a request and reads the whole response. */
     public <T> Reply<T> ask(Request request, Answer.Decoder<T> decoder) throws EtcdException, InterruptedException {
         return ask(request, _ -> false, decoder);
     }
 
-    /** Sends a request and reads the whole answer; the statuses that {@code alsoGood} names count as success, too. */
+    /** Sends a request and reads the whole response. Statuses that match {@code alsoGood} also count as success. */
     public <T> Reply<T> ask(Request request, IntPredicate alsoGood, Answer.Decoder<T> decoder)
             throws EtcdException, InterruptedException {
         return attempt(request, alsoGood, answer -> {
@@ -72,12 +72,12 @@ public final class Failover {
         });
     }
 
-    /** Sends a read, and returns the answer with its body unread; the caller closes it. */
+    /** Sends a read and returns the response with its body unread. The caller closes it. */
     public Answer open(Request request) throws EtcdException, InterruptedException {
         return attempt(request, _ -> false, answer -> answer);
     }
 
-    /** Waits for a member with a majority behind it; the reply's indexes are as new as the cluster. */
+    /** Finds a member with quorum by a linearizable read, so the reply's indexes are current. */
     public Reply<Boolean> confirm() throws EtcdException, InterruptedException {
         return ask(Request.confirmation(transport.directory()), status -> status < SERVER_FAULT, answer -> {
             answer.text();
@@ -100,7 +100,7 @@ public final class Failover {
         });
     }
 
-    /** Sends a request; fails when another cluster answers. */
+    /** Sends a request, and fails if another cluster responds. */
     private Answer send(Endpoint endpoint, Request request) throws IOException, InterruptedException {
         Optional<ClusterIdentity> cluster = transport.cluster();
         long newestIndex = cluster.map(ClusterIdentity::newestIndex).orElse(0L);
@@ -129,9 +129,10 @@ public final class Failover {
     }
 
     /**
-     * Makes sure that a write goes to a member of this cluster: a new connection may lead to anybody.
+     * Verifies before a write that the endpoint belongs to this cluster, since a new connection may reach another
+     * server.
      *
-     * @throws NotSentException when the member does not show it
+     * @throws NotSentException if the verification fails
      */
     private void confirm(Endpoint endpoint) throws NotSentException, EtcdException, InterruptedException {
         Optional<ClusterIdentity> cluster = transport.cluster();
@@ -143,7 +144,7 @@ public final class Failover {
             if (answer.status() >= SERVER_FAULT) {
                 throw failure(question, answer);
             }
-            // Read to its end, so that the write takes the same connection.
+            // Drain the body so that the write reuses this connection.
             answer.text();
             cluster.get().confirmed(endpoint);
         } catch (NotSentException e) {
@@ -157,10 +158,10 @@ public final class Failover {
     }
 
     /**
-     * Turns an answer without success into an exception.
+     * Converts an error response to an exception.
      *
-     * @return the exception for the caller of the client
-     * @throws IOException when another endpoint may know better
+     * @return the exception to throw to the client's caller
+     * @throws IOException if another endpoint might succeed
      */
     private static EtcdException failure(Request request, Answer answer) throws IOException {
         try (answer) {
@@ -188,7 +189,7 @@ public final class Failover {
         }
     }
 
-    /** Refuses an overlong request, for which members cut the connection: that would look like an outage. */
+    /** Rejects an overlong request locally. Members would close the connection, which looks like an outage. */
     private void checkSendable(Request request) throws RefusedException {
         if (request.target().length() > transport.limits().maxTargetBytes()) {
             throw refusedHere(URI_TOO_LONG, "the key is too long for an HTTP request");

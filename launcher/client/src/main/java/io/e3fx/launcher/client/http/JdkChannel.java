@@ -32,7 +32,7 @@ final class JdkChannel implements HttpChannel {
     private static final String HOST = "Host";
 
     static {
-        // Without this, Java's client does not let us set the host; it looks once.
+        // Lets the JDK's client send a custom Host header. The JDK reads this property only once.
         System.setProperty("jdk.httpclient.allowRestrictedHeaders", HOST);
     }
 
@@ -89,8 +89,8 @@ final class JdkChannel implements HttpChannel {
     }
 
     /**
-     * In TLS 1.3 a server refuses a client's certificate after the handshake, when the request is on its way already;
-     * its alert may be lost with the connection (RFC 8446 section 4.4.2.4 lets it abort), so what is left is a guess.
+     * In TLS 1.3, a server rejects a client certificate after the handshake, when the request is already in flight. Its
+     * alert may be lost when it aborts the connection (RFC 8446 section 4.4.2.4), so the cause can only be guessed.
      */
     private static String refusalOverTls(HttpRequest request, Throwable cause) {
         return "https".equals(request.uri().getScheme()) && FailureText.isCut(cause)

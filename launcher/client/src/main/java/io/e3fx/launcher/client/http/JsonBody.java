@@ -15,7 +15,7 @@ import tools.jackson.core.ObjectReadContext;
 import tools.jackson.core.StreamReadConstraints;
 import tools.jackson.core.json.JsonFactory;
 
-/** Reads one JSON document as a stream. Bytes that are no UTF-8 become U+FFFD. Confined to one thread. */
+/** Parses one JSON document as a stream. Invalid UTF-8 becomes U+FFFD. Confined to one thread. */
 public final class JsonBody {
 
     /** Reads a value whose first token is the parser's current one, and leaves the parser at its last. */
@@ -24,7 +24,7 @@ public final class JsonBody {
         T read(JsonParser parser) throws IOException;
     }
 
-    /** Reads the value of one field, or passes over it with {@code skipChildren}. */
+    /** Reads the value of one field, or skips it with {@code skipChildren}. */
     @FunctionalInterface
     public interface Field {
         void read(String name, JsonParser parser) throws IOException;
@@ -45,14 +45,14 @@ public final class JsonBody {
     /**
      * Reads a whole body.
      *
-     * @throws MalformedException when it is no such document or longer than {@code maxBytes}
-     * @throws IOException when the connection failed
+     * @throws MalformedException if the body is not the expected JSON or exceeds {@code maxBytes}
+     * @throws IOException if the connection failed
      */
     public static <T> T read(InputStream body, long maxBytes, Reader<T> reader) throws IOException {
         return read(body, maxBytes, _ -> {}, reader);
     }
 
-    /** The same, telling from time to time how many bytes have come. */
+    /** Reads a whole body, periodically reporting the number of bytes received. */
     public static <T> T read(InputStream body, long maxBytes, LongConsumer received, Reader<T> reader)
             throws IOException {
         InputStreamReader text = new InputStreamReader(new Bounded(body, maxBytes, received), StandardCharsets.UTF_8);
@@ -94,19 +94,19 @@ public final class JsonBody {
         return elements;
     }
 
-    /** The string at which the parser stands. */
+    /** Returns the current token, which must be a string. */
     public static String string(JsonParser parser) throws IOException {
         expect(parser, JsonToken.VALUE_STRING);
         return parser.getString();
     }
 
-    /** The whole number at which the parser stands. */
+    /** Returns the current token, which must be an integer. */
     public static long number(JsonParser parser) throws IOException {
         expect(parser, JsonToken.VALUE_NUMBER_INT);
         return parser.getLongValue();
     }
 
-    /** Makes sure that the parser stands at such a token. */
+    /** Fails unless the current token is of the given type. */
     public static void expect(JsonParser parser, JsonToken token) throws IOException {
         if (parser.currentToken() != token) {
             throw new MalformedException(
@@ -114,7 +114,7 @@ public final class JsonBody {
         }
     }
 
-    /** Fails once more was read than allowed. */
+    /** A stream that fails when the size limit is exceeded. */
     private static final class Bounded extends FilterInputStream {
         private final long maxBytes;
         private final LongConsumer received;

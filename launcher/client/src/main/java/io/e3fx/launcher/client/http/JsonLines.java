@@ -5,7 +5,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.Optional;
 
-/** A body without an end, such as that of a watch: one JSON document a line. Confined to one thread. */
+/** Reads an unbounded body of newline-delimited JSON, such as a watch response. Confined to one thread. */
 public final class JsonLines<T> {
 
     private static final int BUFFER_BYTES = 8192;
@@ -18,7 +18,6 @@ public final class JsonLines<T> {
     private int filled;
     private final ByteArrayOutputStream line = new ByteArrayOutputStream();
 
-    /** Reads the body of this answer. */
     public JsonLines(Answer answer, JsonBody.Reader<T> reader) {
         this.body = answer.body();
         this.maxEventBytes = answer.limits().maxEventBytes();
@@ -57,7 +56,7 @@ public final class JsonLines<T> {
         }
     }
 
-    /** Whether no part of an event came yet. */
+    /** Whether no partial event has been received. */
     public boolean isBetweenEvents() {
         return line.size() == 0;
     }

@@ -8,12 +8,10 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The answer of a member to a {@link RawRequest}, whatever it is. Immutable.
+ * A member's response to a {@link RawRequest}, with any status. Immutable.
  *
- * @param endpoint the endpoint that answered
- * @param status the HTTP status
- * @param headers the headers, with names in lower case
- * @param body as text, at most its first MiB
+ * @param headers keyed by lower-case name
+ * @param body the text of the body, truncated to 1 MiB
  */
 public record RawReply(Endpoint endpoint, int status, Map<String, List<String>> headers, String body) {
 
@@ -23,7 +21,6 @@ public record RawReply(Endpoint endpoint, int status, Map<String, List<String>> 
         headers = Collections.unmodifiableMap(lower);
     }
 
-    /** Whether the status is one of success. */
     public boolean isSuccess() {
         return status >= 200 && status < 300;
     }

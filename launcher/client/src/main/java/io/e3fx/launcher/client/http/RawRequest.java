@@ -11,31 +11,26 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /**
- * One request to any member, as a value that can be shown, kept and sent again: without address and credentials.
- * Immutable.
+ * A request without endpoint or credentials, which can be displayed, stored and resent. Immutable.
  *
  * @param method GET, HEAD, PUT, POST or DELETE
  * @param path the path, not percent-encoded, such as {@code /v2/keys/a b}
- * @param query parameters of the URL
- * @param body what is sent along
  */
 public record RawRequest(String method, String path, SortedMap<String, String> query, Optional<Body> body) {
 
-    /** The character for bytes that are no text, which goes out as such itself. */
+    /** Decoding yields this character for invalid UTF-8, but a request may also contain it literally. */
     private static final char REPLACEMENT = '\uFFFD';
 
     private static final String ENCODED = "%EF%BF%BD";
 
-    /** In the v3 API one key without its value. */
+    /** The body of a v3 quorum check, which reads one key without its value. */
     private static final Pattern CONFIRMATION = Pattern.compile("\\{\"key\":\"[^\"]*\",\"keys_only\":true}");
 
-    /** The body, in one of the two kinds that the API takes. */
+    /** A form or JSON request body. */
     public sealed interface Body {
 
-        /** Parameters. */
         record Form(SortedMap<String, String> parameters) implements Body {}
 
-        /** A JSON document. */
         record Json(String text) implements Body {}
     }
 
@@ -56,17 +51,17 @@ public record RawRequest(String method, String path, SortedMap<String, String> q
         return new RawRequest(method, path, new TreeMap<>(), Optional.empty());
     }
 
-    /** A request for a key, written in any way. */
+    /** Creates a request for a v2 key, normalizing its path. */
     public static RawRequest ofKey(String method, String key) {
         return of(method, "/v2/keys" + UrlKeyPath.clean(key));
     }
 
     /**
-     * A request as it went out.
+     * Parses a request from its wire form.
      *
-     * @param target path and query, percent-encoded
-     * @param body the body; JSON when it looks like it, else a form
-     * @throws IllegalArgumentException when it is not text in UTF-8, or the method is none of the API's
+     * @param target the percent-encoded path and query
+     * @param body treated as JSON if it starts with a brace, otherwise as a form
+     * @throws IllegalArgumentException if the request is not valid UTF-8 or the method is unsupported
      */
     public static RawRequest parse(String method, String target, Optional<String> body) {
         int mark = target.indexOf('?');
@@ -77,14 +72,14 @@ public record RawRequest(String method, String path, SortedMap<String, String> q
         return new RawRequest(method.toUpperCase(Locale.ROOT), path, query, kept);
     }
 
-    /** With one more parameter of the URL. */
+    /** Returns a copy with an additional query parameter. */
     public RawRequest query(String name, String value) {
         SortedMap<String, String> more = new TreeMap<>(query);
         more.put(name, value);
         return new RawRequest(method, path, more, body);
     }
 
-    /** With one more parameter of the form. */
+    /** Returns a copy with an additional form parameter. */
     public RawRequest form(String name, String value) {
         SortedMap<String, String> more = new TreeMap<>();
         if (body.isPresent() && body.get() instanceof Body.Form form) {
@@ -94,12 +89,11 @@ public record RawRequest(String method, String path, SortedMap<String, String> q
         return new RawRequest(method, path, query, Optional.of(new Body.Form(more)));
     }
 
-    /** Whether it changes nothing. */
     public boolean isRead() {
         return request().isRead();
     }
 
-    /** Whether the request only finds out which member answers; its answer has nothing but indexes. */
+    /** Whether this is a quorum check, which only verifies the member and reads its indexes. */
     public boolean isConfirmation() {
         return path.endsWith(Request.NO_KEY)
                 || (body.isPresent()
@@ -107,17 +101,16 @@ public record RawRequest(String method, String path, SortedMap<String, String> q
                         && CONFIRMATION.matcher(json.text()).matches());
     }
 
-    /** Path and query as they stand in the request line. */
+    /** Returns the encoded path and query for the request line. */
     public String target() {
         return request().target();
     }
 
-    /** The body as it goes out. */
+    /** Returns the encoded body. */
     public Optional<String> bodyText() {
         return request().body().map(Request.Body::text);
     }
 
-    /** The request, as it is sent. */
     public Request request() {
         return new Request(Request.Method.valueOf(method), path, query, body.map(kept -> switch (kept) {
             case Body.Form form -> new Request.Body.Form(form.parameters());
@@ -125,7 +118,7 @@ public record RawRequest(String method, String path, SortedMap<String, String> q
         }));
     }
 
-    /** Names and values of a query or form; of a name that comes twice the first counts, as members take it. */
+    /** Parses a query or form. For a duplicate name the first value wins, as on the server. */
     private static SortedMap<String, String> parameters(String text) {
         SortedMap<String, String> parameters = new TreeMap<>();
         for (String part : text.split("&", -1)) {

@@ -60,7 +60,7 @@ public final class Relay {
         return new ServerSocket(0, 0, InetAddress.getLoopbackAddress());
     }
 
-    /** Copies in both directions until the member closes; it does so when the client has. */
+    /** Copies in both directions until the member closes its side, which it does after the client has. */
     static void join(Socket local, Socket remote) throws IOException {
         local.setTcpNoDelay(true);
         remote.setTcpNoDelay(true);
@@ -78,7 +78,7 @@ public final class Relay {
         try {
             to.shutdownOutput();
         } catch (IOException _) {
-            // It is closed already.
+            // The socket is already closed.
         }
     }
 }

@@ -8,12 +8,10 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * One request, not yet addressed to a member. Immutable.
+ * An HTTP request that is not yet addressed to a member. Immutable.
  *
- * @param method the HTTP method
  * @param path the path, not yet percent-encoded
- * @param query parameters of the URL, sent in the order of their names
- * @param body what is sent along; absent: nothing
+ * @param query the query parameters, sent in name order
  */
 public record Request(Method method, String path, SortedMap<String, String> query, Optional<Body> body) {
 
@@ -31,7 +29,6 @@ public record Request(Method method, String path, SortedMap<String, String> quer
             "/v3/maintenance/status",
             "/v3/auth/authenticate");
 
-    /** The methods that the APIs know. */
     public enum Method {
         GET,
         HEAD,
@@ -39,7 +36,7 @@ public record Request(Method method, String path, SortedMap<String, String> quer
         POST,
         DELETE;
 
-        /** Whether the request may be sent again although it may have been carried out. */
+        /** Whether a request may be retried even if it might have been executed. */
         boolean isRead() {
             return switch (this) {
                 case GET, HEAD -> true;
@@ -48,15 +45,14 @@ public record Request(Method method, String path, SortedMap<String, String> quer
         }
     }
 
-    /** A body of one of the two kinds that the API takes. */
+    /** A form or JSON request body. */
     sealed interface Body {
 
-        /** The text that goes out. */
         String text();
 
         String contentType();
 
-        /** Whether the text survives being sent. */
+        /** Whether the text can be encoded as UTF-8 without loss. */
         boolean isEncodable();
 
         /** Parameters, sent in the order of their names. */
@@ -91,24 +87,23 @@ public record Request(Method method, String path, SortedMap<String, String> quer
         }
     }
 
-    /** Makes a request without parameters and body. */
+    /** Creates a request without parameters or a body. */
     public static Request of(Method method, String path) {
         return new Request(method, path, new TreeMap<>(), Optional.empty());
     }
 
-    /** Reads what is there. */
     public static Request get(String path) {
         return of(Method.GET, path);
     }
 
-    /** Makes a request for a key of the v2 API, written in any way. */
+    /** Creates a request for a v2 key, normalizing its path. */
     public static Request ofKey(Method method, String key) {
         return of(method, "/v2/keys" + UrlKeyPath.clean(key));
     }
 
     /**
-     * Makes a request for a directory. It keeps the slash at the end: a role for {@code /app/*} lets its users list and watch
-     * {@code /app/}, but not {@code /app}, though it is the same directory.
+     * Creates a request for a directory, preserving a trailing slash: a role for {@code /app/*} may list and watch
+     * {@code /app/}, but not {@code /app}.
      */
     public static Request ofDirectory(Method method, String key) {
         String clean = UrlKeyPath.clean(key);
@@ -117,7 +112,7 @@ public record Request(Method method, String path, SortedMap<String, String> quer
     }
 
     /**
-     * A question that a member answers only with a majority behind it, and in a few bytes: for a key that does not exist.
+     * Creates a quorum check: a linearizable read of a nonexistent key, which keeps the response small.
      *
      * @param directory a directory that the user may read
      */
@@ -125,46 +120,46 @@ public record Request(Method method, String path, SortedMap<String, String> quer
         return ofKey(Method.GET, directory + NO_KEY).query("quorum", "true");
     }
 
-    /** Whether the answer is as new as the cluster. */
+    /** Whether this is a linearizable read. */
     boolean isQuorumRead() {
         return method == Method.GET && "true".equals(query.get("quorum"));
     }
 
-    /** Whether it may be sent again although it may have been carried out. */
+    /** Whether the request may be retried even if it might have been executed. */
     public boolean isRead() {
         return method.isRead() || GATEWAY_READS.contains(path);
     }
 
-    /** With one more parameter of the URL. */
+    /** Returns a copy with an additional query parameter. */
     public Request query(String name, String value) {
         SortedMap<String, String> more = new TreeMap<>(query);
         more.put(name, value);
         return new Request(method, path, more, body);
     }
 
-    /** With one more parameter of the form. */
+    /** Returns a copy with an additional form parameter. */
     public Request form(String name, String value) {
         SortedMap<String, String> more = parameters();
         more.put(name, value);
         return new Request(method, path, query, Optional.of(new Body.Form(more)));
     }
 
-    /** With a form, even if nothing stands in it. */
+    /** Returns a copy with a form body, which may be empty. */
     public Request withForm() {
         return new Request(method, path, query, Optional.of(new Body.Form(parameters())));
     }
 
-    /** With a document. */
+    /** Returns a copy with a JSON body. */
     public Request json(String document) {
         return new Request(method, path, query, Optional.of(new Body.Json(document)));
     }
 
-    /** Path and query as they stand in the request line. */
+    /** Returns the encoded path and query for the request line. */
     public String target() {
         return query.isEmpty() ? UrlKeyPath.encode(path) : UrlKeyPath.encode(path) + "?" + encode(query);
     }
 
-    /** Whether all texts in it survive being sent. */
+    /** Whether the path, query and body can be encoded as UTF-8 without loss. */
     boolean isEncodable() {
         return UrlKeyPath.isEncodable(path)
                 && query.values().stream().allMatch(UrlKeyPath::isEncodable)

@@ -24,7 +24,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 
-/** Sends one request to one endpoint, over connections that are kept. Thread-safe. */
+/** Sends one request to one endpoint, over persistent connections. Thread-safe. */
 public final class Transport implements AutoCloseable {
 
     private final ClientOptions options;
@@ -32,12 +32,12 @@ public final class Transport implements AutoCloseable {
     private final ClientLimits limits;
     private final HttpChannel channel;
 
-    /** Creates it with the user of the options. */
+    /** Authenticates with the credentials in the options, if any. */
     public Transport(ClientOptions options) {
         this(options, options.credentials().map(Credentials::header));
     }
 
-    /** With the value of the header {@code Authorization}. */
+    /** Authenticates with the given {@code Authorization} header value, if any. */
     public Transport(ClientOptions options, Optional<String> authorization) {
         this.options = options;
         this.authorization = authorization;
@@ -54,12 +54,11 @@ public final class Transport implements AutoCloseable {
         return limits;
     }
 
-    /** The cluster that may answer; absent: any. */
+    /** Returns the pinned cluster; absent if any cluster is accepted. */
     Optional<ClusterIdentity> cluster() {
         return options.cluster();
     }
 
-    /** Whether something may be changed. */
     WriteRule writing() {
         return options.writing();
     }
@@ -70,10 +69,10 @@ public final class Transport implements AutoCloseable {
     }
 
     /**
-     * Sends and waits for the head of the answer. The body must be read or closed.
+     * Sends a request and waits for the response headers. The body must be read or closed.
      *
-     * @throws NotSentException when the member surely never saw the request
-     * @throws IOException when it may have
+     * @throws NotSentException if the member cannot have received the request
+     * @throws IOException if it may have
      */
     Answer send(Endpoint endpoint, Request request) throws IOException, InterruptedException {
         URI url = URI.create(endpoint + request.target());
@@ -124,7 +123,10 @@ public final class Transport implements AutoCloseable {
         }
     }
 
-    /** The same endpoint, by its address where its name has an underscore: clients in Java know no such names. */
+    /**
+     * Replaces a host name that contains an underscore with its IP address, because Java's HTTP clients reject such
+     * names.
+     */
     public static Endpoint reachable(Endpoint endpoint, ClientOptions options) throws NotSentException {
         if (endpoint.uri().getHost() != null) {
             return endpoint;
@@ -146,7 +148,7 @@ public final class Transport implements AutoCloseable {
         }
     }
 
-    /** Ends what is under way. */
+    /** Aborts the requests in flight. */
     @Override
     public void close() {
         channel.close();

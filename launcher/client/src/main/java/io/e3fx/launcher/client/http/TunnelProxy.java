@@ -24,8 +24,8 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * An HTTP proxy on loopback that leads the JDK's client, which has no SOCKS, through a {@link Tunnel}. Each member has a
- * port of its own, because the client reuses a connection to a proxy for any http URL. Thread-safe.
+ * A loopback HTTP proxy that routes the JDK's client, which lacks SOCKS support, through a {@link Tunnel}. Each member
+ * gets its own port, because the client reuses a proxy connection for any http URL. Thread-safe.
  */
 final class TunnelProxy extends ProxySelector implements AutoCloseable {
 

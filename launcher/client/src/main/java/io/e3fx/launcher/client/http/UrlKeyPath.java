@@ -5,7 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
-/** Keys as paths of a URL. */
+/** Converts keys to URL paths. */
 final class UrlKeyPath {
 
     private static final String UNRESERVED = "-._~";
@@ -14,8 +14,8 @@ final class UrlKeyPath {
     private UrlKeyPath() {}
 
     /**
-     * The key as the members store it: one slash first, none last, no empty, {@code .} or {@code ..} part. Members
-     * answer any other spelling with a redirect to this one.
+     * Normalizes a key as members do: one leading slash, no trailing slash, and no empty, {@code .} or {@code ..}
+     * segment. Members redirect any other form to this one.
      */
     static String clean(String key) {
         Deque<String> parts = new ArrayDeque<>();
@@ -48,12 +48,12 @@ final class UrlKeyPath {
         return encoded.toString();
     }
 
-    /** A name or value of a query or form. */
+    /** Encodes the name or value of a query or form parameter. */
     static String encodeParameter(String text) {
         return URLEncoder.encode(text, StandardCharsets.UTF_8);
     }
 
-    /** Whether the text can be sent as UTF-8 without loss: no half of a surrogate pair stands alone. */
+    /** Whether the text can be encoded as UTF-8 without loss, meaning that it has no unpaired surrogate. */
     static boolean isEncodable(String text) {
         return StandardCharsets.UTF_8.newEncoder().canEncode(text);
     }

@@ -1,4 +1,4 @@
-/** Requests over HTTP/1.1 and their answers in JSON, and the v3 API as its gateway speaks it. */
+/** The HTTP/1.1 transport and JSON response parsing, also used for the v3 JSON gateway. */
 @NullMarked
 package io.e3fx.launcher.client.http;
 

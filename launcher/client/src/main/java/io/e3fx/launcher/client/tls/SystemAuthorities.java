@@ -12,10 +12,10 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 
-/** The authorities that this computer trusts: those of a company are there, and not among Java's. Stateless. */
+/** The CAs that the operating system trusts. These include corporate CAs that Java's trust store lacks. Stateless. */
 final class SystemAuthorities {
 
-    /** The files of Debian, Red Hat, SUSE and Alpine. */
+    /** The CA bundles of Debian, Red Hat, SUSE and Alpine. */
     private static final List<Path> FILES = List.of(
             Path.of("/etc/ssl/certs/ca-certificates.crt"),
             Path.of("/etc/pki/tls/certs/ca-bundle.crt"),
@@ -24,7 +24,7 @@ final class SystemAuthorities {
 
     private SystemAuthorities() {}
 
-    /** Their certificates; none where the system has no place for them that is known. */
+    /** Returns the CA certificates; empty if the system has no known trust store. */
     static List<Certificate> certificates() {
         String os = System.getProperty("os.name", "").toLowerCase(Locale.ROOT);
         try {
@@ -41,7 +41,7 @@ final class SystemAuthorities {
                 }
             }
         } catch (IOException _) {
-            // Java's own authorities must do then.
+            // Fall back to Java's own CAs.
         }
         return List.of();
     }

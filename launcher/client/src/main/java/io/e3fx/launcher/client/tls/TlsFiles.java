@@ -32,32 +32,31 @@ import javax.net.ssl.X509ExtendedTrustManager;
 import javax.net.ssl.X509TrustManager;
 
 /**
- * The files that etcd's programs take for TLS, and those that people have beside them. Immutable.
+ * The TLS files of a client, in the formats that etcd accepts and in PKCS #12. Immutable.
  *
- * @param trustedCa PEM: certificates that the server's must lead to; absent: those that Java or this computer trusts
- * @param certificate the client's certificate, then those that lead to its root, in PEM; or a PKCS #12 file, which has the
- *     key, too
- * @param key PEM: the private key of the certificate; absent: it stands in the same file
- * @param check whether the server's certificate is looked at
+ * @param trustedCa the CA certificates in PEM; absent to trust the CAs of Java and the operating system
+ * @param certificate the client certificate followed by its chain in PEM, or a PKCS #12 file that includes the key
+ * @param key the private key in PEM; absent if it is in the certificate file
+ * @param check whether the server's certificate is verified
  */
 public record TlsFiles(Optional<Path> trustedCa, Optional<Path> certificate, Optional<Path> key, Check check) {
 
     /** Whether the server's certificate is checked. */
     public enum Check {
         ON,
-        /** Anybody may answer in its place, and read what is sent: for trying out. */
+        /** For testing only: anyone can impersonate the server and read the traffic. */
         OFF
     }
 
-    /** Keys in memory need one; it protects nothing. */
+    /** An in-memory key store requires a password, although it protects nothing. */
     private static final char[] NO_PASSWORD = new char[0];
 
-    /** Files for a server whose certificate is checked. */
+    /** Enables verification of the server's certificate. */
     public TlsFiles(Optional<Path> trustedCa, Optional<Path> certificate, Optional<Path> key) {
         this(trustedCa, certificate, key, Check.ON);
     }
 
-    /** No files: this computer must trust the server. */
+    /** Returns a configuration without files, which uses the default CAs. */
     public static TlsFiles none() {
         return new TlsFiles(Optional.empty(), Optional.empty(), Optional.empty());
     }
@@ -67,17 +66,17 @@ public record TlsFiles(Optional<Path> trustedCa, Optional<Path> certificate, Opt
         return !equals(none());
     }
 
-    /** Reads the files; the key is not encrypted. */
+    /** Reads the files, assuming an unencrypted key. */
     public SSLContext context() throws IOException {
         return context("");
     }
 
     /**
-     * Reads the files.
+     * Reads the files and creates a TLS context.
      *
-     * @param password of the key or of the PKCS #12 file; empty: none
-     * @throws IOException with the path in its message, when a file is missing, is not what it should be, the password is
-     *     another, or a certificate and its key were not given together
+     * @param password the password of the key or PKCS #12 file; empty if none
+     * @throws IOException with the path in its message, if a file is missing or invalid, the password is wrong, or only
+     *     one of certificate and key is given
      */
     public SSLContext context(String password) throws IOException {
         try {
@@ -148,7 +147,7 @@ public record TlsFiles(Optional<Path> trustedCa, Optional<Path> certificate, Opt
         return store;
     }
 
-    /** Names the cause if a certificate that etcd accepts is one that Java does not. */
+    /** Reads certificates, with a specific error for an empty issuer, which etcd accepts but Java does not. */
     private static List<X509Certificate> certificates(Path file) throws IOException {
         try {
             return Pem.certificates(file);
@@ -184,7 +183,7 @@ public record TlsFiles(Optional<Path> trustedCa, Optional<Path> certificate, Opt
         }
     }
 
-    /** Whether what the key signs is known by the certificate; keys of rare kinds are believed. */
+    /** Whether the certificate verifies a signature made with the key. Unsupported algorithms are assumed to match. */
     private static boolean areTogether(PrivateKey key, X509Certificate certificate) {
         String kind = certificate.getPublicKey().getAlgorithm();
         if (!key.getAlgorithm().equals(kind)) {
@@ -249,7 +248,7 @@ public record TlsFiles(Optional<Path> trustedCa, Optional<Path> certificate, Opt
         return store;
     }
 
-    /** Lets every certificate pass, for whatever name: of this kind Java checks nothing by itself. */
+    /** Accepts every certificate and host name. Java adds no checks of its own to an extended trust manager. */
     private static final class TrustsAll extends X509ExtendedTrustManager {
         @Override
         public void checkClientTrusted(X509Certificate[] chain, String type) {}

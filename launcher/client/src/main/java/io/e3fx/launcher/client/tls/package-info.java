@@ -1,4 +1,4 @@
-/** Certificates and keys as people have them in files. */
+/** Loads TLS certificates and keys from files. */
 @NullMarked
 package io.e3fx.launcher.client.tls;
 

@@ -10,17 +10,16 @@ import io.e3fx.launcher.client.http.Request;
 import java.util.List;
 
 /**
- * Users, roles, and whether they count: {@code /v2/auth}. Thread-safe; of {@link V2Client#auth()}, whose rules hold
- * here, too. While authentication is on, only users with the role {@code root} may ask, but for {@link #isEnabled}; others
- * are refused with HTTP status 401.
+ * A client for {@code /v2/auth}, obtained from {@link V2Client#auth()} and subject to that client's contract.
+ * Thread-safe. While authentication is enabled, every method except {@link #isEnabled} requires the {@code root} role
+ * and otherwise fails with HTTP status 401.
  */
 public final class AuthClient {
 
     /** The result of {@link #putUser}. */
     public enum Put {
-        /** The user is new. */
         CREATED,
-        /** The user was there, and has another password now. */
+        /** The password of an existing user was changed. */
         CHANGED
     }
 
@@ -32,17 +31,16 @@ public final class AuthClient {
         this.failover = failover;
     }
 
-    /** Whether authentication is on. */
     public Reply<Boolean> isEnabled() throws EtcdException, InterruptedException {
         return failover.ask(Request.get("/v2/auth/enable"), answer -> answer.object(AuthCodec::enabled));
     }
 
-    /** Switches authentication on; refused without a user {@code root}, and when it is on. */
+    /** Enables authentication. Rejected if it is already enabled or there is no {@code root} user. */
     public Reply<Boolean> enable() throws EtcdException, InterruptedException {
         return switchTo(Request.Method.PUT);
     }
 
-    /** Switches authentication off; refused when it is. */
+    /** Disables authentication. Rejected if it is already disabled. */
     public Reply<Boolean> disable() throws EtcdException, InterruptedException {
         return switchTo(Request.Method.DELETE);
     }
@@ -52,7 +50,7 @@ public final class AuthClient {
         return failover.ask(Request.get("/v2/auth/users"), answer -> answer.object(AuthCodec::users));
     }
 
-    /** One user; refused when one of its roles does not exist. */
+    /** Reads a user. Rejected if one of the user's roles does not exist. */
     public Reply<User> user(String name) throws EtcdException, InterruptedException {
         return failover.ask(Request.get(userPath(name)), answer -> answer.object(AuthCodec::user));
     }
@@ -66,46 +64,43 @@ public final class AuthClient {
         return putPassword(name, AuthCodec.userWithPassword(name, password));
     }
 
-    /** Gives an existing user another password. */
     public Reply<Put> changePassword(String name, String password) throws EtcdException, InterruptedException {
         return putPassword(name, AuthCodec.userWithNewPassword(name, password));
     }
 
-    /** Gives a user roles, which need not exist; refused when it has one of them. */
+    /** Grants roles, which need not exist. Rejected if the user already has one of them. */
     public Reply<User> grantRoles(String name, List<String> roles) throws EtcdException, InterruptedException {
         return failover.ask(
                 put(userPath(name), AuthCodec.userWithRoles(name, "grant", roles)),
                 answer -> answer.object(AuthCodec::user));
     }
 
-    /** Takes roles from a user; refused when it does not have one of them. */
+    /** Revokes roles. Rejected if the user lacks one of them. */
     public Reply<User> revokeRoles(String name, List<String> roles) throws EtcdException, InterruptedException {
         return failover.ask(
                 put(userPath(name), AuthCodec.userWithRoles(name, "revoke", roles)),
                 answer -> answer.object(AuthCodec::user));
     }
 
-    /** Removes a user. */
     public Reply<String> removeUser(String name) throws EtcdException, InterruptedException {
         return failover.ask(Request.of(Request.Method.DELETE, userPath(name)), answer -> removed(answer, name));
     }
 
-    /** All roles, in the order of their names; {@code root} is always one. */
+    /** Returns all roles sorted by name, always including {@code root}. */
     public Reply<List<AuthRole>> roles() throws EtcdException, InterruptedException {
         return failover.ask(Request.get("/v2/auth/roles"), answer -> answer.object(AuthCodec::roles));
     }
 
-    /** One role. */
     public Reply<AuthRole> role(String name) throws EtcdException, InterruptedException {
         return failover.ask(Request.get(rolePath(name)), answer -> answer.object(AuthCodec::role));
     }
 
-    /** Creates a role that allows nothing; refused when there is one of that name. */
+    /** Creates a role without permissions. Rejected if the role already exists. */
     public Reply<AuthRole> createRole(String name) throws EtcdException, InterruptedException {
         return failover.ask(put(rolePath(name), AuthCodec.emptyRole(name)), answer -> answer.object(AuthCodec::role));
     }
 
-    /** Gives a role permissions; refused when it has one of them. */
+    /** Grants permissions. Rejected if the role already has one of them. */
     public Reply<AuthRole> grant(String name, Access access, List<String> patterns)
             throws EtcdException, InterruptedException {
         return failover.ask(
@@ -113,7 +108,7 @@ public final class AuthClient {
                 answer -> answer.object(AuthCodec::role));
     }
 
-    /** Takes permissions from a role; refused when it has none of them. */
+    /** Revokes permissions. Rejected if the role has none of them. */
     public Reply<AuthRole> revoke(String name, Access access, List<String> patterns)
             throws EtcdException, InterruptedException {
         return failover.ask(
@@ -121,7 +116,7 @@ public final class AuthClient {
                 answer -> answer.object(AuthCodec::role));
     }
 
-    /** Removes a role; users keep its name. */
+    /** Deletes a role, but does not remove its name from users' role lists. */
     public Reply<String> removeRole(String name) throws EtcdException, InterruptedException {
         return failover.ask(Request.of(Request.Method.DELETE, rolePath(name)), answer -> removed(answer, name));
     }

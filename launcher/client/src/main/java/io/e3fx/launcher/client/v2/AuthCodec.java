@@ -47,7 +47,9 @@ final class AuthCodec {
         return PLAIN.write(EMPTY.with("user", name).with("password", password).with("roles", NULL));
     }
 
-    /** The same for an existing user. The empty list marks that for the request log; etcd treats it like null. */
+    /**
+     * Encodes a password change. The empty role list identifies it in the request log; etcd treats the list like null.
+     */
     static String userWithNewPassword(String name, String password) {
         return PLAIN.write(EMPTY.with("user", name).with("password", password).with("roles", List.of()));
     }
@@ -61,7 +63,7 @@ final class AuthCodec {
         return PLAIN.write(EMPTY.with("role", name).with("permissions", permissions(NULL, NULL)));
     }
 
-    /** A change of what a role allows; the field is {@code grant} or {@code revoke}. */
+    /** A change of a role's permissions; the field is {@code grant} or {@code revoke}. */
     static String roleChange(String name, String field, Access access, List<String> patterns) {
         Object keys = patterns.isEmpty() ? NULL : patterns;
         return PLAIN.write(EMPTY.with("role", name)

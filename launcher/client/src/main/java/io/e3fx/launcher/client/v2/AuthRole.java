@@ -3,11 +3,11 @@ package io.e3fx.launcher.client.v2;
 import java.util.List;
 
 /**
- * A role: what its users may do. Immutable.
+ * A v2 role and its permissions. Immutable.
  *
- * @param name its name; {@code guest} is the role of requests without a user
- * @param read the keys that may be read: whole, or with a {@code *} at the end all that begin so
- * @param write those that may be written
+ * @param name the role {@code guest} applies to unauthenticated requests
+ * @param read the readable keys; a trailing {@code *} matches a prefix
+ * @param write the writable keys, in the same syntax
  */
 public record AuthRole(String name, List<String> read, List<String> write) {
 

@@ -15,15 +15,15 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
 
-/** A watch of the v2 API from now on, with the earlier events since an index. */
+/** A v2 watch that starts at the current index, preceded by the events missed since an earlier index. */
 record CaughtUpStream(WatchStream stream, List<Event> missed) implements WatchStream {
 
-    /** Beyond this number reading the keys anew is quicker than asking for each event. */
+    /** With more events, reloading the keys is faster than fetching each event. */
     private static final long MOST_EVENTS = 300;
 
     private static final int BAD_REQUEST = 400;
 
-    /** Asks the member of the stream for what was missed; the stream is closed when that fails. */
+    /** Fetches the missed events from the stream's member. Closes the stream on failure. */
     static WatchStream open(V2Client client, WatchStream stream, long since)
             throws EtcdException, InterruptedException {
         boolean isOpen = false;

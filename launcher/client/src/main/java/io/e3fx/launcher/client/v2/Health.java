@@ -1,8 +1,8 @@
 package io.e3fx.launcher.client.v2;
 
-/** The health of a member, by {@code /health}. */
+/** The health of a member according to {@code /health}. */
 public enum Health {
-    /** The member is in touch with a leader and can serve. */
+    /** The member is connected to a leader and ready for requests. */
     HEALTHY,
     /** The member runs, but knows no leader. */
     UNHEALTHY

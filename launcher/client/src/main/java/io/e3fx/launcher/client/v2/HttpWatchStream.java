@@ -14,7 +14,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 
-/** A watch over one HTTP answer that does not end. */
+/** A watch over a streaming HTTP response. */
 final class HttpWatchStream implements WatchStream {
 
     private final Answer answer;

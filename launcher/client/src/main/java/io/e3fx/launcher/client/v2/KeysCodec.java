@@ -26,7 +26,7 @@ public final class KeysCodec {
 
     private KeysCodec() {}
 
-    /** An answer or a watch's line: {@code {"action":..,"node":{..},"prevNode":{..}}}. */
+    /** Parses a response or a watch event: {@code {"action":..,"node":{..},"prevNode":{..}}}. */
     static Event event(JsonParser parser) throws IOException {
         var draft = new Object() {
             @Nullable
@@ -56,7 +56,7 @@ public final class KeysCodec {
         return new Event(draft.action, draft.node, Optional.ofNullable(draft.prevNode));
     }
 
-    /** The answer to the reading of a directory, whose children are handed over one by one instead of being kept. */
+    /** Parses a directory listing, streaming the children instead of retaining them. */
     static KeyNode listing(JsonParser parser, Consumer<KeyNode> children) throws IOException {
         var draft = new Object() {
             @Nullable
@@ -75,7 +75,7 @@ public final class KeysCodec {
         return draft.node;
     }
 
-    /** A node with all below it. */
+    /** Parses a node with all its descendants. */
     static KeyNode node(JsonParser parser) throws IOException {
         List<KeyNode> children = new ArrayList<>();
         KeyNode node = node(parser, children::add);
@@ -90,7 +90,7 @@ public final class KeysCodec {
                 node.createRevision());
     }
 
-    /** A node without its children, which are handed over; a loop, since a tree may be deeper than a stack. */
+    /** Parses a node and streams its children. Iterative, because a deep tree could overflow the stack. */
     private static KeyNode node(JsonParser parser, Consumer<KeyNode> children) throws IOException {
         JsonBody.expect(parser, JsonToken.START_OBJECT);
         Deque<Draft> open = new ArrayDeque<>();
@@ -140,7 +140,7 @@ public final class KeysCodec {
         private long modRevision;
         private long createRevision;
 
-        /** Reads one field; of the children only the beginning, they follow as objects. */
+        /** Reads one field. For the children, consumes only the start of the array. */
         void field(JsonParser parser) throws IOException {
             String name = parser.currentName();
             JsonToken first = parser.nextToken();

@@ -21,7 +21,7 @@ import java.util.OptionalLong;
 /** A watch that ends with its first event. */
 record LongPoll(Failover failover) {
 
-    // Proxies may end a silent watch again and again; watches that end within a second have failed.
+    // Proxies may repeatedly close an idle watch, so only one that ends within this time counts as a failure.
     private static final Duration SHORT_WATCH = Duration.ofSeconds(1);
     private static final int MAX_SHORT_WATCHES = 5;
 

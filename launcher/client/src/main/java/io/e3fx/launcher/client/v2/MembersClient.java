@@ -10,14 +10,13 @@ import java.net.URI;
 import java.util.List;
 
 /**
- * Changes of the cluster's members: {@code /v2/members}. Thread-safe; of {@link V2Client#membership()}, whose rules hold
- * here, too. A change that would endanger the cluster is answered with 500, which is an {@link OutcomeUnknownException}.
+ * A client for {@code /v2/members}, obtained from {@link V2Client#membership()} and subject to that client's contract.
+ * Thread-safe. An unsafe membership change gets HTTP status 500, which surfaces as an {@link OutcomeUnknownException}.
  */
 public final class MembersClient {
 
     /** The result of a removal. */
     public enum Removal {
-        /** The member was removed. */
         REMOVED,
         /** The member had been removed already. */
         WAS_REMOVED
@@ -32,9 +31,9 @@ public final class MembersClient {
     }
 
     /**
-     * Adds a member, which has to be started then.
+     * Adds a member, which must then be started.
      *
-     * @param peerUrls where the others will reach it, at least one; refused with HTTP status 409 when one is taken
+     * @param peerUrls at least one; rejected with HTTP status 409 if one is already in use
      */
     public Reply<Member> add(List<URI> peerUrls) throws EtcdException, InterruptedException {
         return failover.ask(
@@ -43,10 +42,10 @@ public final class MembersClient {
     }
 
     /**
-     * Changes where the others reach a member.
+     * Replaces the peer URLs of a member.
      *
-     * @param id of the member; refused with HTTP status 404 when there is none
-     * @param peerUrls all of them, at least one; refused with HTTP status 409 when another member has one
+     * @param id the member ID; rejected with HTTP status 404 if unknown
+     * @param peerUrls at least one; rejected with HTTP status 409 if another member uses one
      */
     public Reply<String> update(String id, List<URI> peerUrls) throws EtcdException, InterruptedException {
         return failover.ask(
@@ -57,9 +56,9 @@ public final class MembersClient {
     }
 
     /**
-     * Removes a member, which then ends.
+     * Removes a member, which then exits.
      *
-     * @param id of the member; refused with HTTP status 404 when there never was one
+     * @param id the member ID; rejected with HTTP status 404 if it never existed
      */
     public Reply<Removal> remove(String id) throws EtcdException, InterruptedException {
         return failover.ask(

@@ -7,18 +7,18 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** Asks a member for changes that it remembers, one after the other. Stateless. */
+/** Fetches events from a member's v2 history, one at a time. Stateless. */
 final class PastEvents {
 
-    /** How long the history may stay silent before it is taken to hold nothing more: refreshes leave gaps in it. */
+    /** How long to wait before concluding that the history has no more events. Refreshes leave gaps in its indexes. */
     private static final Duration WAIT = Duration.ofMillis(700);
 
     private PastEvents() {}
 
     /**
-     * Tells all changes from the watch's waitIndex up to another index.
+     * Delivers all events from the watch's waitIndex up to the given index.
      *
-     * @param until what the member has applied already
+     * @param until an index that the member has already applied
      */
     static void tell(V2Client member, Watch watch, long until, Consumer<? super Event> sink)
             throws EtcdException, InterruptedException {

@@ -1,12 +1,12 @@
 package io.e3fx.launcher.client.v2;
 
-/** How {@link V2Client#get} reads. */
+/** Options for {@link V2Client#get}. */
 public enum ReadOption {
     /** The whole subtree instead of one level. */
     RECURSIVE("recursive"),
     /** Children in the order of their keys' bytes; otherwise any order. */
     SORTED("sorted"),
-    /** Through consensus: nothing older than the last finished write, but only while there is a leader. */
+    /** A linearizable read, which sees all completed writes but requires a leader. */
     QUORUM("quorum");
 
     private final String parameter;

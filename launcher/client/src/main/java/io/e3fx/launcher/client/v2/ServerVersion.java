@@ -1,9 +1,9 @@
 package io.e3fx.launcher.client.v2;
 
 /**
- * The versions, by {@code /version}. Immutable.
+ * The response of {@code /version}. Immutable.
  *
- * @param server the version of the API that the member speaks, such as {@code 3.4.23}
- * @param cluster the version that all members agreed on, or {@code not_decided} before they did
+ * @param server the member's version, such as {@code 3.4.23}
+ * @param cluster the version that all members have agreed on, or {@code not_decided}
  */
 public record ServerVersion(String server, String cluster) {}

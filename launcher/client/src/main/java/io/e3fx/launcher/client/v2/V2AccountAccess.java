@@ -18,7 +18,7 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
 
-/** Users and roles in the words that both APIs have in common. Thread-safe. */
+/** Adapts v2 users and roles to the model that both APIs share. Thread-safe. */
 final class V2AccountAccess implements AccountAccess {
 
     private static final String ALL_THAT_BEGIN_SO = "*";
@@ -100,7 +100,7 @@ final class V2AccountAccess implements AccountAccess {
         };
     }
 
-    /** Refuses a name that is taken: members would change that user's password. */
+    /** Rejects an existing name, because the server would otherwise change that user's password. */
     private void refuseIfThere(String name) throws EtcdException, InterruptedException {
         Reply<List<User>> users = auth.users();
         if (users.value().stream().anyMatch(user -> user.name().equals(name))) {
@@ -120,7 +120,7 @@ final class V2AccountAccess implements AccountAccess {
         return now.value().roles().contains(role) ? now : auth.grantRoles(user, List.of(role));
     }
 
-    /** Members only add to what a role may do with keys, and refuse what it may already. */
+    /** v2 grants are additive and fail for existing permissions, so only the difference is sent. */
     private Reply<AuthRole> allow(String name, Permission permission) throws EtcdException, InterruptedException {
         String pattern = pattern(permission.keys());
         Reply<AuthRole> role = auth.role(name);

@@ -44,8 +44,8 @@ import java.util.OptionalLong;
 /**
  * A client of etcd's v2 API.
  *
- * <p>A key is a path such as {@code /a/b}; the first slash may be missing, empty parts, {@code .} and {@code ..} are
- * resolved. Any character is allowed.
+ * <p>A key is a path such as {@code /a/b} and may contain any character. The leading slash is optional; empty, {@code
+ * .} and {@code ..} segments are normalized.
  */
 public final class V2Client implements ClusterClient {
 
@@ -63,17 +63,14 @@ public final class V2Client implements ClusterClient {
     private final Failover failover;
     private final boolean ownsTransport;
 
-    /** A client with the usual limits. */
     public V2Client(List<Endpoint> endpoints) {
         this(endpoints, ClientOptions.defaults());
     }
 
-    /** A client with limits of its own. */
     public V2Client(List<Endpoint> endpoints, ClientLimits limits) {
         this(endpoints, ClientOptions.defaults().withLimits(limits));
     }
 
-    /** A client with these options. */
     public V2Client(List<Endpoint> endpoints, ClientOptions options) {
         this(endpoints, new Transport(options), true);
     }
@@ -106,8 +103,8 @@ public final class V2Client implements ClusterClient {
     }
 
     /**
-     * Sends any request, and returns any answer, errors too. A write goes to another endpoint only when it was surely not
-     * done.
+     * Sends a raw request and returns the response, even if it is an error. A write fails over only if it was
+     * definitely not sent.
      */
     public RawReply send(RawRequest request) throws EtcdException, InterruptedException {
         return failover.ask(
@@ -164,17 +161,17 @@ public final class V2Client implements ClusterClient {
         return exists(directory.child("_index"));
     }
 
-    /** Creates or replaces a key that lives for ever. */
+    /** Creates or replaces a key without a TTL. */
     public Reply<Event> set(String key, String value) throws EtcdException, InterruptedException {
         return set(key, value, Ttl.NONE);
     }
 
-    /** Creates or replaces a key; {@link Ttl#NONE} ends an earlier time to live. */
+    /** Creates or replaces a key. {@link Ttl#NONE} removes an existing TTL. */
     public Reply<Event> set(String key, String value, Ttl ttl) throws EtcdException, InterruptedException {
         return write(Request.ofKey(Request.Method.PUT, key).form("value", value), ttl);
     }
 
-    /** Creates a key; error {@link ErrorCode#KEY_EXISTS} when there is anything of that name. */
+    /** Creates a key. Fails with {@link ErrorCode#KEY_EXISTS} if the path exists. */
     public Reply<Event> create(String key, String value, Ttl ttl) throws EtcdException, InterruptedException {
         return write(
                 Request.ofKey(Request.Method.PUT, key)
@@ -183,7 +180,7 @@ public final class V2Client implements ClusterClient {
                 ttl);
     }
 
-    /** Changes a key's value; error {@link ErrorCode#KEY_NOT_FOUND} when there is none. */
+    /** Updates a key. Fails with {@link ErrorCode#KEY_NOT_FOUND} if it does not exist. */
     public Reply<Event> update(String key, String value, Ttl ttl) throws EtcdException, InterruptedException {
         return write(
                 Request.ofKey(Request.Method.PUT, key)
@@ -192,7 +189,7 @@ public final class V2Client implements ClusterClient {
                 ttl);
     }
 
-    /** Gives an existing key a new time and leaves its value; no watcher is told. */
+    /** Sets a new TTL on an existing key without changing its value or notifying watchers. */
     public Reply<Event> refresh(String key, Ttl.Seconds ttl) throws EtcdException, InterruptedException {
         return write(
                 Request.ofKey(Request.Method.PUT, key)
@@ -201,7 +198,7 @@ public final class V2Client implements ClusterClient {
                 ttl);
     }
 
-    /** {@link #refresh} of a key for which the condition holds; error {@link ErrorCode#COMPARE_FAILED} otherwise. */
+    /** Refreshes the TTL if the condition holds, and otherwise fails with {@link ErrorCode#COMPARE_FAILED}. */
     public Reply<Event> refresh(String key, Ttl.Seconds ttl, Condition condition)
             throws EtcdException, InterruptedException {
         return write(conditional(Request.Method.PUT, key, condition).form("refresh", "true"), ttl);
@@ -213,17 +210,20 @@ public final class V2Client implements ClusterClient {
         return write(conditional(Request.Method.PUT, key, condition).form("value", value), ttl);
     }
 
-    /** Removes a key; error {@link ErrorCode#NOT_A_FILE} when it is a directory. */
+    /** Deletes a key. Fails with {@link ErrorCode#NOT_A_FILE} for a directory. */
     public Reply<Event> delete(String key) throws EtcdException, InterruptedException {
         return write(Request.ofKey(Request.Method.DELETE, key));
     }
 
-    /** Removes an empty directory (or a key); error {@link ErrorCode#DIRECTORY_NOT_EMPTY}, also for hidden children. */
+    /**
+     * Deletes a key or an empty directory. Fails with {@link ErrorCode#DIRECTORY_NOT_EMPTY} even if all children are
+     * hidden.
+     */
     public Reply<Event> deleteDirectory(String key) throws EtcdException, InterruptedException {
         return write(Request.ofKey(Request.Method.DELETE, key).query("dir", "true"));
     }
 
-    /** Removes a directory with all below it, hidden or not (or a key). */
+    /** Deletes a key, or a directory recursively, including hidden keys. */
     public Reply<Event> deleteRecursively(String key) throws EtcdException, InterruptedException {
         return write(Request.ofKey(Request.Method.DELETE, key).query("recursive", "true"));
     }
@@ -233,46 +233,46 @@ public final class V2Client implements ClusterClient {
         return write(conditional(Request.Method.DELETE, key, condition));
     }
 
-    /** Creates a key in this directory whose name is the cluster's next index, 20 digits long. */
+    /** Creates a key in a directory, named after the cluster's next index and padded to 20 digits. */
     public Reply<Event> createInOrder(String directory, String value, Ttl ttl)
             throws EtcdException, InterruptedException {
         return write(Request.ofKey(Request.Method.POST, directory).form("value", value), ttl);
     }
 
-    /** Creates a directory; error {@link ErrorCode#KEY_EXISTS} when there is anything of that name. */
+    /** Creates a directory. Fails with {@link ErrorCode#KEY_EXISTS} if the path exists. */
     public Reply<Event> mkdir(String key, Ttl ttl) throws EtcdException, InterruptedException {
         return write(directory(key).query("prevExist", "false"), ttl);
     }
 
     /**
-     * Creates a directory in the place of what was there; error {@link ErrorCode#NOT_A_FILE} when that is a directory.
+     * Creates a directory, replacing any key with that name. Fails with {@link ErrorCode#NOT_A_FILE} if the directory
+     * exists.
      */
     public Reply<Event> setDirectory(String key, Ttl ttl) throws EtcdException, InterruptedException {
         return write(directory(key), ttl);
     }
 
-    /** Gives an existing directory a time to live, or takes it away. */
+    /** Sets or removes the TTL of an existing directory. */
     public Reply<Event> updateDirectory(String key, Ttl ttl) throws EtcdException, InterruptedException {
         return write(directory(key).query("prevExist", "true"), ttl);
     }
 
     /**
-     * Waits for one event: the first since the watch's waitIndex, or the next. Error {@link
-     * ErrorCode#EVENT_INDEX_CLEARED} when that lies too far back. An endpoint that fails before it began to answer is
-     * passed over.
+     * Waits for the first event since the watch's waitIndex, or for the next event if it has none. Fails with {@link
+     * ErrorCode#EVENT_INDEX_CLEARED} if the index is too old. Fails over only until the response starts.
      *
-     * @param maxWait how long to wait once the member has begun to answer
-     * @return absent when nothing came in time; its {@code etcdIndex} is that of the beginning
+     * @param maxWait how long to wait once the response has started
+     * @return a reply with the {@code etcdIndex} at the start of the watch, and no event on timeout
      */
     public Reply<Optional<Event>> poll(Watch watch, Duration maxWait) throws EtcdException, InterruptedException {
         return new LongPoll(failover).poll(watch, maxWait);
     }
 
     /**
-     * Waits for one event as {@link #poll} does, but for as long as it takes. When the connection breaks meanwhile, an
-     * endpoint is asked for what has happened since it began, so nothing is missed.
+     * Waits for one event as {@link #poll} does, but without a timeout. If the connection breaks, resumes from the
+     * original index so that no event is missed.
      *
-     * @throws UnavailableException when no endpoint takes the watch, or each lets it go at once
+     * @throws UnavailableException if no endpoint accepts the watch, or it is repeatedly closed immediately
      */
     public Reply<Event> await(Watch watch) throws EtcdException, InterruptedException {
         return new LongPoll(failover).await(watch);
@@ -326,7 +326,7 @@ public final class V2Client implements ClusterClient {
         return since == 0 ? stream : CaughtUpStream.open(this, stream, since);
     }
 
-    /** Opens a watch that stays open. The caller closes it. */
+    /** Opens a streaming watch. The caller closes it. */
     public WatchStream stream(Watch watch) throws EtcdException, InterruptedException {
         return new HttpWatchStream(failover.open(LongPoll.request(watch).query("stream", "true")), watch);
     }
@@ -341,7 +341,7 @@ public final class V2Client implements ClusterClient {
         return failover.ask(Request.get("/v2/members"), answer -> answer.object(ClusterCodec::members));
     }
 
-    /** The leader; absent when no endpoint that answers knows one. */
+    /** Returns the leader; absent if no responding member knows one. */
     public Reply<Optional<Member>> leader() throws EtcdException, InterruptedException {
         Optional<Reply<Optional<Member>>> none = Optional.empty();
         Optional<UnavailableException> failure = Optional.empty();
@@ -363,12 +363,10 @@ public final class V2Client implements ClusterClient {
         throw failure.orElseThrow();
     }
 
-    /** Changes of the members. */
     public MembersClient membership() {
         return new MembersClient(failover);
     }
 
-    /** Users and roles. */
     public AuthClient auth() {
         return new AuthClient(failover);
     }
@@ -383,12 +381,12 @@ public final class V2Client implements ClusterClient {
         return failover.ask(Request.get("/v2/stats/self"), answer -> answer.object(ClusterCodec::stats));
     }
 
-    /** The version of the member that answers. */
+    /** Returns the version of the responding member. */
     public Reply<ServerVersion> version() throws EtcdException, InterruptedException {
         return failover.ask(Request.get("/version"), answer -> answer.object(ClusterCodec::version));
     }
 
-    /** Whether the member that answers is in touch with a leader. That the v3 store is full does not count: v2 goes on. */
+    /** Checks whether the responding member is connected to a leader. Ignores NOSPACE, which does not affect v2. */
     public Reply<Health> health() throws EtcdException, InterruptedException {
         return failover.ask(
                 Request.get("/health").query("exclude", "NOSPACE"), status -> status == UNAVAILABLE, answer -> {
@@ -403,7 +401,7 @@ public final class V2Client implements ClusterClient {
         String verdict = failover.ask(health, status -> status == UNAVAILABLE, Answer::text)
                 .value();
         if (verdict.contains("ALARM")) {
-            // Only then, because without a leader this waits, where /health responds at once.
+            // Use /readyz only with an alarm: without a leader it blocks, whereas /health responds immediately.
             Request ready = Request.get("/readyz").query("exclude", "data_corruption");
             return failover.ask(ready, status -> status == UNAVAILABLE, Answer::text)
                     .value()
@@ -428,7 +426,7 @@ public final class V2Client implements ClusterClient {
         }
     }
 
-    /** The event in an answer; absent when the request was not for a key, or the answer was cut. */
+    /** Parses the event in a response; absent if the request failed or was not for a key, or the body was truncated. */
     public static Optional<Event> event(RawReply reply) {
         byte[] bytes = reply.body().getBytes(StandardCharsets.UTF_8);
         if (!reply.isSuccess() || bytes.length == 0) {

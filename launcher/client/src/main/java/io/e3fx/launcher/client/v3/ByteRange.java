@@ -9,10 +9,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A range of keys, in the order of their bytes. Immutable.
+ * A half-open range of keys in byte order. Immutable.
  *
- * @param from the first key
- * @param end the first key behind the range; empty: there is none
+ * @param end the exclusive upper bound; empty if unbounded
  */
 record ByteRange(ByteString from, ByteString end) {
 
@@ -36,7 +35,7 @@ record ByteRange(ByteString from, ByteString end) {
         return new ByteRange(prefix, ByteString.EMPTY);
     }
 
-    /** The range in the API's form: one key, or all up to another. */
+    /** Converts the API's {@code key} and {@code range_end} to a range. */
     static ByteRange of(ByteString key, ByteString rangeEnd) {
         if (rangeEnd.isEmpty()) {
             return only(key);
@@ -50,17 +49,17 @@ record ByteRange(ByteString from, ByteString end) {
         return new ByteRange(key, after(key));
     }
 
-    /** The first key that may stand behind this one. */
+    /** Returns the smallest key greater than the given one. */
     static ByteString after(ByteString key) {
         return key.concat(ZERO);
     }
 
-    /** The first key in the words of the API. */
+    /** Returns the lower bound as the API encodes it. */
     ByteString key() {
         return from.isEmpty() ? ZERO : from;
     }
 
-    /** The end in the words of the API. */
+    /** Returns the upper bound as the API encodes it. */
     ByteString rangeEnd() {
         return end.isEmpty() ? ZERO : end;
     }
@@ -69,29 +68,29 @@ record ByteRange(ByteString from, ByteString end) {
         return ORDER.compare(key, from) >= 0 && (end.isEmpty() || ORDER.compare(key, end) < 0);
     }
 
-    /** The same from this key on. */
+    /** Returns a range with the same end and the given start. */
     ByteRange startingAt(ByteString key) {
         return new ByteRange(key, end);
     }
 
-    /** The part of this range that has the common prefix of two of its keys. */
+    /** Narrows this range to the common prefix of two of its keys. */
     ByteRange around(ByteString first, ByteString second) {
         int mismatch = Arrays.mismatch(first.toByteArray(), second.toByteArray());
         return and(below(mismatch < 0 ? first : first.substring(0, mismatch))).orElse(this);
     }
 
-    /** Whether a range that does not begin earlier overlaps this one, or begins right behind it. */
+    /** Whether the given range, which must not start earlier, overlaps or adjoins this one. */
     boolean touches(ByteRange later) {
         return end.isEmpty() || ORDER.compare(later.from, end) <= 0;
     }
 
-    /** This range and one that it touches, as one range. */
+    /** Returns the union with an overlapping or adjoining range. */
     ByteRange with(ByteRange later) {
         boolean isLonger = !end.isEmpty() && (later.end.isEmpty() || ORDER.compare(later.end, end) > 0);
         return isLonger ? new ByteRange(from, later.end) : this;
     }
 
-    /** The gaps between some parts of this range, which are in order and do not overlap. */
+    /** Returns the gaps that the given sorted, disjoint parts leave in this range. */
     List<KeyRange> without(List<ByteRange> parts) {
         List<KeyRange> gaps = new ArrayList<>();
         ByteString next = from;

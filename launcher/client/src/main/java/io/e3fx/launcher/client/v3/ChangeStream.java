@@ -43,7 +43,7 @@ final class ChangeStream implements WatchStream {
     /** The pause between two checks for empty directories. */
     private static final Duration CHECK_INTERVAL = Duration.ofMillis(250);
 
-    /** Ends that pause early, to bound the events that are held back. */
+    /** Triggers the check early, to limit the memory used by held-back events. */
     private static final long MAX_HELD_BYTES = 4 << 20;
 
     /** How long {@link #catchUp} waits for a response. etcd syncs watchers every 100 ms; busy members take longer. */
@@ -75,11 +75,11 @@ final class ChangeStream implements WatchStream {
     private long syncedRevision;
 
     /**
-     * Creates it for an open call.
+     * Wraps an open watch call.
      *
-     * @param calls to the member that is watched
-     * @param directories that are shown somewhere; those that come and go are noted
-     * @param hasAllKeys whether it watches the whole keyspace
+     * @param calls sends requests to the watched member
+     * @param directories the directories that callers have seen; updated as they are created and emptied
+     * @param hasAllKeys whether the watch covers the whole keyspace
      */
     ChangeStream(
             V3Calls calls,
@@ -262,9 +262,9 @@ final class ChangeStream implements WatchStream {
     }
 
     /**
-     * Ends with the stream that the member has ended.
+     * Closes the stream and fails if the member has cancelled the watch.
      *
-     * @throws io.e3fx.launcher.client.RefusedException with its reason
+     * @throws io.e3fx.launcher.client.RefusedException with the member's reason
      */
     void check(WatchResponse response) throws EtcdException {
         if (response.getCanceled()) {

@@ -43,7 +43,7 @@ final class DirectoryRead {
     private final Listing listing;
     private final Set<Key> directories;
 
-    /** Keys that may be directories, too: the keys so far do not tell. */
+    /** Keys that a later key may still reveal to be directories as well. */
     private final Deque<KeyValue> undecided = new ArrayDeque<>();
 
     /** Keys whose values are yet to be read. */
@@ -55,9 +55,9 @@ final class DirectoryRead {
     private int count;
 
     /**
-     * Creates it for one directory.
+     * Creates a reader for one directory.
      *
-     * @param directories told which child directories there are
+     * @param directories receives the child directories that are found
      */
     DirectoryRead(V3Calls calls, Listing listing, Set<Key> directories, long revision) {
         this.calls = calls;
@@ -157,7 +157,7 @@ final class DirectoryRead {
         return -1;
     }
 
-    /** Notes the next child, whose name shows which keys before it are no directories. */
+    /** Emits the undecided keys that, given the next child's name, cannot be directories. */
     private void found(ByteString next) throws EtcdException, InterruptedException {
         while (!undecided.isEmpty() && !next.startsWith(undecided.peek().getKey())) {
             key(undecided.pop());

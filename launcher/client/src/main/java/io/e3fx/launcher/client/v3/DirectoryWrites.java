@@ -17,7 +17,7 @@ import io.e3fx.messages.RequestOp;
 import io.e3fx.messages.TxnRequest;
 import java.util.Optional;
 
-/** Writes of directories. A directory is a prefix, so all there is to change is the key by which e3w marks one. Immutable. */
+/** Handles directory writes in v3. A directory is only a prefix, so at most its e3w marker key changes. Immutable. */
 final class DirectoryWrites {
 
     private final V3Calls calls;

@@ -29,19 +29,18 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * A request of the JSON gateway as a call of gRPC. Immutable.
+ * A JSON gateway request translated to a gRPC call. Immutable.
  *
- * @param path as the gateway names the method
- * @param method the method that it stands for
- * @param isRead whether it may be asked again although it may have been done
- * @param question what its JSON says
+ * @param path the gateway path
+ * @param isRead whether the call may be retried even if it might have been executed
+ * @param question the message parsed from the JSON body
  */
 record GatewayCall(String path, MethodDescriptor method, boolean isRead, Message question) {
 
     private static final String ROOT = "/v3/";
     private static final int OK = 200;
 
-    /** The call; absent when no method has the path's name, or its JSON is no question to it. */
+    /** Translates a request; absent if the path names no method or the JSON is not a valid request for it. */
     static Optional<GatewayCall> of(RawRequest request) {
         Optional<MethodDescriptor> method = method(request.path());
         if (method.isEmpty()) {
@@ -119,7 +118,7 @@ record GatewayCall(String path, MethodDescriptor method, boolean isRead, Message
         };
     }
 
-    /** Sends the call; of a stream it returns the first message. */
+    /** Sends the call. For a streaming method, returns only the first message. */
     RawReply send(V3Calls calls) throws EtcdException, InterruptedException {
         V3Method<DynamicMessage> rpc = new V3Method<>(
                 "/" + method.getService().getFullName() + "/" + method.getName(),

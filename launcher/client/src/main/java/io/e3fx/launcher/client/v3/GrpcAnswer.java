@@ -9,12 +9,12 @@ import java.nio.ByteBuffer;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** The messages of one answer as they come. {@link #next} is for one thread; {@link #close} ends it from any. */
+/** The response messages of a gRPC call. Only one thread may call {@link #next}; any thread may call {@link #close}. */
 final class GrpcAnswer<A extends Message> implements V3Transport.Responses<A> {
 
     static final String TOO_LARGE = "a response of more than ";
 
-    /** The mark of compressed messages, for which we do not ask, and the length. */
+    /** The compression flag, which must be unset, and the message length. */
     private static final int PREFIX_BYTES = 5;
 
     private final GrpcChannel.Call call;
@@ -51,7 +51,7 @@ final class GrpcAnswer<A extends Message> implements V3Transport.Responses<A> {
             return next();
         }
         if (length > maxBytes && rpc.equals(V3Method.RANGE)) {
-            // Another member would send the same.
+            // Do not fail over: another member would send the same response.
             throw new GrpcException(GrpcException.RESOURCE_EXHAUSTED, TOO_LARGE + maxBytes + " bytes");
         }
         if (length < 0 || length > maxBytes) {
@@ -64,7 +64,7 @@ final class GrpcAnswer<A extends Message> implements V3Transport.Responses<A> {
         return Optional.of(rpc.parser().parseFrom(message));
     }
 
-    /** Never asks for no bytes, as {@link InputStream#readNBytes(int)} may: Jetty's stream would wait for more. */
+    /** Avoids {@link InputStream#readNBytes(int)}, which may issue a zero-length read that blocks on Jetty's stream. */
     private int read(byte[] bytes) throws IOException {
         return body.readNBytes(bytes, 0, bytes.length);
     }

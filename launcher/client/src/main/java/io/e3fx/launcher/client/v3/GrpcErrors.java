@@ -14,20 +14,20 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
 
-/** Turns the statuses of gRPC into exceptions. Stateless. */
+/** Converts gRPC statuses to client exceptions. Stateless. */
 final class GrpcErrors {
 
-    /** The words of members that can not decide: no majority of them is in touch. */
+    /** Error messages that indicate a missing quorum. */
     private static final Set<String> WITHOUT_QUORUM =
             Set.of("no leader", "leader changed", "request timed out", "unhealthy cluster");
 
     private GrpcErrors() {}
 
     /**
-     * Turns a status other than success into an exception.
+     * Converts an error status to an exception.
      *
-     * @return for the caller of the client
-     * @throws ServerFaultException when another endpoint may know better
+     * @return the exception to throw to the client's caller
+     * @throws ServerFaultException if another endpoint might succeed
      */
     static EtcdException of(Endpoint endpoint, V3Method<?> rpc, GrpcException refusal) throws ServerFaultException {
         EtcdError error = error(httpStatus(refusal.status()), code(refusal), refusal.text(), "");
@@ -54,13 +54,13 @@ final class GrpcErrors {
         return refused(ErrorCode.KEY_NOT_FOUND, "Key not found", path, revision, endpoint);
     }
 
-    /** A refusal with the server's own words. */
+    /** Creates a rejection that has a message but no error code. */
     static RefusedException inWords(String message, Endpoint endpoint) {
         int status = httpStatus(GrpcException.INVALID_ARGUMENT);
         return new RefusedException(error(status, OptionalInt.empty(), message, ""), endpoint);
     }
 
-    /** A refusal for which the API has no status: the caller's condition does not hold. */
+    /** Creates a rejection for a failed precondition that has no gRPC status of its own. */
     static RefusedException refused(int code, String message, Key path, long revision, Endpoint endpoint) {
         EtcdError error = new EtcdError(
                 httpStatus(GrpcException.FAILED_PRECONDITION),

@@ -1,6 +1,6 @@
 package io.e3fx.launcher.client.v3;
 
-/** A member answered with another status than that of success. */
+/** A member responded with a gRPC status other than OK. */
 final class GrpcException extends Exception {
 
     static final int CANCELLED = 1;
@@ -32,7 +32,7 @@ final class GrpcException extends Exception {
         return status;
     }
 
-    /** The member's words; clients tell errors apart by them. */
+    /** Returns the status message, which clients use to distinguish errors. */
     String text() {
         return text;
     }

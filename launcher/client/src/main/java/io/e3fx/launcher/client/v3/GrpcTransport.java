@@ -26,13 +26,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 
-/** Sends one call of gRPC to one endpoint, over connections that are kept. Thread-safe. */
+/** Sends one gRPC call to one endpoint, over persistent connections. Thread-safe. */
 final class GrpcTransport implements V3Transport {
 
     private static final int PREFIX_BYTES = 5;
     private static final int OK = 200;
 
-    /** A member may be at work on some gigabytes before it answers. */
+    /** A member may have to process gigabytes of data before it responds. */
     private static final Duration PATIENCE = Duration.ofMinutes(30);
 
     private static final Duration LEADER_CHECK_TIMEOUT = Duration.ofSeconds(1);
@@ -99,7 +99,7 @@ final class GrpcTransport implements V3Transport {
         }
     }
 
-    /** Whether it is a read that a member without a leader holds back instead of rejecting it. */
+    /** Whether the request is a read that blocks on a leaderless member instead of being rejected. */
     private static boolean waitsForQuorum(V3Method<?> rpc, Message request) {
         return switch (request) {
             case RangeRequest range -> !range.getSerializable();
@@ -112,8 +112,8 @@ final class GrpcTransport implements V3Transport {
     }
 
     /**
-     * Tells a member without a leader from one that does not respond. etcd checks {@code hasleader} before anything else, so
-     * this needs no login.
+     * Distinguishes a leaderless member from an unresponsive one. etcd checks {@code hasleader} before anything else,
+     * so this needs no login.
      *
      * @throws GrpcException only if the member reports that it has no leader
      */

@@ -51,11 +51,11 @@ final class JettyChannel implements GrpcChannel {
     private static final int OK = 200;
     private static final int MOST_THREADS = 32;
 
-    /** A large directory comes in without waiting for each acknowledgement. */
+    /** A large flow-control window lets big responses arrive without waiting for window updates. */
     private static final int WINDOW_BYTES = 8 << 20;
 
     static {
-        // Jetty would start JMX to find this number, a tenth of a second for each command of ctl.
+        // Jetty would otherwise start JMX to compute this value, adding 100 ms to every ctl command.
         System.setProperty("org.eclipse.jetty.util.referencesPerCacheLine", "16");
     }
 

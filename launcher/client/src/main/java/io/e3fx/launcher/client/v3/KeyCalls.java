@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Requests about keys in the form of the JSON gateway: {@link V3Client} sends the same by gRPC. Stateless. */
+/** Builds the JSON gateway equivalents of the key requests that {@link V3Client} sends over gRPC. Stateless. */
 public final class KeyCalls {
 
     private KeyCalls() {}
@@ -29,7 +29,7 @@ public final class KeyCalls {
         return request("kv/range", RangeRequest.newBuilder().setKey(below.key()).setRangeEnd(below.rangeEnd()));
     }
 
-    /** Tells what changes below a directory from now on. */
+    /** Watches all keys below a directory, starting now. */
     public static RawRequest watchBelow(Key directory) {
         ByteRange below = ByteRange.below(Pairs.bytes(directory.prefix()));
         return request(
@@ -41,10 +41,10 @@ public final class KeyCalls {
     }
 
     /**
-     * The request of a write. A time to live needs a lease that is granted first; in place of its ID the request has the
-     * seconds as a negative number, which no lease has.
+     * Builds the request for a write. A TTL requires granting a lease first, so the request holds the negated seconds
+     * as a placeholder, which is not the ID of any lease.
      *
-     * @return absent for a write that takes several requests, or has no meaning in this API
+     * @return absent if the write needs several requests or has no v3 equivalent
      */
     public static Optional<RawRequest> of(Write write) {
         if (!TxnPart.isPossible(write)) {
@@ -52,7 +52,7 @@ public final class KeyCalls {
         }
         long seconds = MutationLeases.grantedSeconds(write);
         TxnPart part = TxnPart.of(write, seconds > 0 ? -seconds : MutationLeases.named(write), true);
-        // A deletion needs no comparison: its answer tells whether the key was there.
+        // A delete needs no compare, because its response shows whether the key existed.
         boolean isPlain = part.operations().size() == 1 && (part.compares().isEmpty() || write instanceof Write.Delete);
         return Optional.of(
                 isPlain

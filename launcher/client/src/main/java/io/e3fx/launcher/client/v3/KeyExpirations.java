@@ -10,7 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.Optional;
 import java.util.SequencedMap;
 
-/** Finds out when keys expire, which their leases tell. Asks for each lease once. Confined to one thread. */
+/** Looks up when keys expire by reading their leases, and caches each lease's TTL. Confined to one thread. */
 final class KeyExpirations {
 
     private static final int MAX_KNOWN = 10_000;
@@ -22,7 +22,7 @@ final class KeyExpirations {
         this.calls = calls;
     }
 
-    /** How long the keys of a lease have left; absent without a lease, without permission, or at a pinned revision. */
+    /** Returns the remaining TTL of a lease; absent without a lease, without permission, or at a pinned revision. */
     Optional<Duration> left(long lease) throws EtcdException, InterruptedException {
         if (lease == 0 || calls.pinnedRevision() > 0) {
             return Optional.empty();
@@ -78,7 +78,7 @@ final class KeyExpirations {
         return calls.ask(V3Method.TIME_TO_LIVE, request).value().getTTL();
     }
 
-    /** A new lease that ends after so many seconds, or a little more. */
+    /** Grants a lease with a TTL of at least the given seconds, and returns its ID. */
     static long grant(V3Calls calls, long seconds) throws EtcdException, InterruptedException {
         return calls.ask(
                         V3Method.GRANT,

@@ -10,7 +10,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
 
-/** The login of the user. Thread-safe. */
+/** Obtains and caches the user's auth token. Thread-safe. */
 final class Login {
     /** Limits the logins that timeouts cause: each costs the cluster a password hash. */
     private static final Duration MIN_RENEWAL_INTERVAL = Duration.ofSeconds(30);
@@ -93,7 +93,7 @@ final class Login {
         }
     }
 
-    /** Tokens end with time, and when users or roles are changed. */
+    /** Tokens become invalid when they expire and when users or roles change. */
     boolean isOutdated(GrpcException refusal) {
         return user.isPresent()
                 && (refusal.status() == GrpcException.UNAUTHENTICATED

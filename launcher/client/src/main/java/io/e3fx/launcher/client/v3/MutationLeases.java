@@ -18,14 +18,16 @@ import java.util.stream.Collectors;
 /** The leases of one mutation: those that it grants, and those that no longer exist. Confined to one thread. */
 final class MutationLeases {
 
-    /** More leases are checked with one listing. */
+    /** Above this number, leases are checked with one listing instead of individually. */
     private static final int MAX_SINGLE_CHECKS = 8;
 
     private final V3Calls calls;
     private final Retries retries;
     private final List<Write> writes;
 
-    /** By the write that needs it, or by the {@link Ttl.Shared#sourceLease} of several. */
+    /**
+     * Granted lease IDs, keyed by the write that needs one, or by the {@link Ttl.Shared#sourceLease} of several writes.
+     */
     private final Map<Object, Long> granted = new HashMap<>();
 
     private final Set<Long> unused = new HashSet<>();
@@ -69,7 +71,7 @@ final class MutationLeases {
         return lease;
     }
 
-    /** Whether {@link #of} would grant a lease for this write alone. */
+    /** Whether {@link #of} would grant a separate lease for this write. */
     boolean needsOwnGrant(Write write) {
         return write.ttl() instanceof Ttl.Seconds && !granted.containsKey(write);
     }
@@ -88,7 +90,7 @@ final class MutationLeases {
                         LeaseRevokeRequest.newBuilder().setID(lease).build());
             }
         } catch (EtcdException _) {
-            // They expire.
+            // The remaining leases will expire anyway.
         }
     }
 
@@ -97,7 +99,7 @@ final class MutationLeases {
         return write.ttl() instanceof Ttl.OnLease(long lease) ? Optional.ofNullable(gone.get(lease)) : Optional.empty();
     }
 
-    /** Finds out which leases "lease not found" was about, and returns whether it has found any. */
+    /** Determines which leases caused a "lease not found" error, and returns whether any were identified. */
     boolean findGone(List<Write> rejected, RefusedException error) throws EtcdException, InterruptedException {
         Set<Long> suspects = candidates(rejected);
         Set<Long> missing = new HashSet<>();

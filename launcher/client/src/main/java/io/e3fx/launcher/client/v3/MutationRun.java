@@ -39,7 +39,7 @@ final class MutationRun {
 
     private static final long MAX_TRIED_BYTES = 10 << 20;
 
-    /** More than the tags, lengths and numbers of a compare, a put and a range. */
+    /** An upper bound on the protobuf overhead of a compare, a put and a range. */
     private static final int OVERHEAD_BYTES = 64;
 
     private final V3Calls calls;
@@ -133,7 +133,7 @@ final class MutationRun {
             }
             ops += ops(writes);
             bytes += bytes(writes);
-            // A lease begins to expire when it is granted, so not too many wait for one transaction.
+            // A lease's TTL runs from its grant, so limit the grants that precede one transaction.
             grants += writes.stream().filter(leases::needsOwnGrant).count();
             boolean fits = ops <= maxOps
                     && bytes <= maxBytes
@@ -312,7 +312,7 @@ final class MutationRun {
                 + writes.stream().filter(Write.DeleteTree.class::isInstance).count();
     }
 
-    /** A key is in a compare, in the write and in the read of the failure branch. */
+    /** Each key appears three times: in the compare, in the write and in the read of the failure branch. */
     private static long bytes(List<Write> writes) {
         return writes.stream()
                 .mapToLong(

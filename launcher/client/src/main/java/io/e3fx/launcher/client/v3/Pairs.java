@@ -10,7 +10,7 @@ import io.e3fx.messages.KeyValue;
 import java.util.List;
 import java.util.Optional;
 
-/** Keys and directories in the form that both APIs share. Stateless. */
+/** Converts v3 key-values and events to the model that both APIs share. Stateless. */
 final class Pairs {
 
     private static final ByteString DIRECTORY_MARK = bytes(KeyNode.DIRECTORY_MARKER);
@@ -25,12 +25,12 @@ final class Pairs {
         return Bytes.of(bytes.toByteArray());
     }
 
-    /** Whether a key stands for a directory. */
+    /** Whether the key is a directory marker. */
     static boolean isDirectory(KeyValue pair) {
         return pair.getValue().equals(DIRECTORY_MARK);
     }
 
-    /** A key with its value, or the directory for which it stands. */
+    /** Converts a key with its value. A directory marker becomes a directory. */
     static KeyNode key(Key path, KeyValue pair) {
         if (isDirectory(pair)) {
             return directory(path, pair.getModRevision());
@@ -38,7 +38,7 @@ final class Pairs {
         return withValue(path, pair);
     }
 
-    /** A key of which the value was not asked for. */
+    /** Converts a key whose value was not requested. */
     static KeyNode withoutValue(Key path, KeyValue pair) {
         return node(path, pair, Optional.empty());
     }
@@ -86,7 +86,7 @@ final class Pairs {
         return node(path, pair, Optional.of(bytes(pair.getValue())));
     }
 
-    /** A directory: it is there as long as there are keys below it. */
+    /** Creates the node of a directory, which exists only while there are keys below it. */
     static KeyNode directory(Key path, long revision) {
         return new KeyNode(path, Optional.empty(), true, Optional.empty(), Optional.empty(), List.of(), revision, 0);
     }

@@ -196,7 +196,7 @@ final class PastChanges {
         return isSynced(first, revisions) ? Math.max(revision, first.getHeader().getRevision()) : revision;
     }
 
-    /** Whether no event up to the header's revision follows a response with events of this many revisions. */
+    /** Whether a response with the given number of revisions includes all events up to its header's revision. */
     static boolean isSynced(WatchResponse response, int revisions) {
         return revisions == 0 ? response.getWatchId() == PROGRESS_WATCH_ID : revisions < BATCH_REVISIONS;
     }

@@ -52,7 +52,7 @@ public final class PrefixPages {
         return isRestricted;
     }
 
-    /** The number of keys in the readable ranges that were begun. */
+    /** Returns the total number of keys in the readable ranges that have been started. */
     public long knownKeys() {
         return knownKeys;
     }

@@ -25,12 +25,14 @@ final class ReadableKeys {
 
     private volatile Optional<List<ByteRange>> readable = Optional.empty();
 
-    /** The result of the last {@link #refresh}. A new login replaces {@link #readable} without telling anybody. */
+    /**
+     * The result of the last {@link #refresh}. Kept separately because a new login silently replaces {@link #readable}.
+     */
     private volatile Optional<List<ByteRange>> refreshed = Optional.empty();
 
     /**
-     * The ranges that the user may read, in their order and without overlaps. Without a user these are all keys, and the
-     * cluster refuses if it must.
+     * Returns the sorted, disjoint ranges that the user may read. Without a user, assumes all keys and leaves
+     * enforcement to the cluster.
      */
     List<ByteRange> readable(V3Calls calls) throws EtcdException, InterruptedException {
         Optional<List<ByteRange>> known = readable;

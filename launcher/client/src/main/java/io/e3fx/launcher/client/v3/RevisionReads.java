@@ -86,7 +86,7 @@ final class RevisionReads {
         }
     }
 
-    /** The revision belongs to the request alone, so it does not matter which branches of a transaction were taken. */
+    /** Only this request wrote at the revision, so it does not matter which branches of a transaction were taken. */
     Changes changedBy(RawRequest request) throws InterruptedException {
         List<RequestOp> writes =
                 operation(request).stream().flatMap(RevisionReads::writes).toList();

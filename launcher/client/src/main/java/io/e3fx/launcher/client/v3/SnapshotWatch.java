@@ -76,7 +76,7 @@ final class SnapshotWatch implements V3Transport.Responses<WatchResponse> {
                         response(info.revision()).setWatchId(PROGRESS_WATCH_ID).build());
     }
 
-    /** The header has the revision up to which no event follows. */
+    /** The header's revision is the one up to which all events have been delivered. */
     private WatchResponse events() throws IOException {
         WatchResponse.Builder response = WatchResponse.newBuilder();
         long revision = 0;

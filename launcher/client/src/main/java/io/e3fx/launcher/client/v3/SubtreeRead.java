@@ -15,17 +15,17 @@ import java.util.Deque;
 import java.util.List;
 
 /**
- * Reads all that is below a directory at one revision, page by page in the order of the keys. Directories are told when their
- * first key comes. Used once, by one thread.
+ * Reads a subtree at one revision, page by page in key order. Each directory is reported when its first key arrives.
+ * Used once, by one thread.
  */
 final class SubtreeRead {
 
-    /** Small, so that the first keys come soon. */
+    /** Small, so that the first keys arrive quickly. */
     private static final int FIRST_PAGE = 100;
 
     private static final int LARGEST_PAGE = 5_000;
 
-    /** A page is about as large as this; one of very large values has one of them at least. */
+    /** The target page size. A page always holds at least one key, however large its value. */
     private static final int PAGE_BYTES = 1 << 20;
 
     /** With more pages to go, a window saves more than its extra request costs; see {@link DirectoryRead}. */
@@ -40,14 +40,14 @@ final class SubtreeRead {
     private final Listing listing;
     private final boolean wantsDirectories;
 
-    /** Keys that may be directories, too: the keys so far do not tell. */
+    /** Keys that a later key may still reveal to be directories as well. */
     private final Deque<KeyValue> undecided = new ArrayDeque<>();
 
     private ByteString previous = ByteString.EMPTY;
     private long bytes;
     private boolean isEmpty;
 
-    /** Without {@code wantsDirectories}, only keys are handed over. */
+    /** Reports only keys unless {@code wantsDirectories} is set. */
     SubtreeRead(V3Calls calls, RangeReader reader, Listing listing, boolean wantsDirectories) {
         this.calls = calls;
         this.reader = reader;
@@ -67,7 +67,7 @@ final class SubtreeRead {
         return !isEmpty;
     }
 
-    /** Reads a key, or a directory with its own key and all below it. */
+    /** Reads a key, or a subtree including the key that has the directory's name. */
     void readWhole(Key path) throws EtcdException, InterruptedException {
         ByteString key = Pairs.bytes(path.bytes());
         boolean isReadable = !path.isRoot() && !readable(ByteRange.only(key)).isEmpty();
@@ -138,7 +138,7 @@ final class SubtreeRead {
         undecided.push(pair);
     }
 
-    /** Hands over the keys that are no directories, as the next key shows. */
+    /** Emits the undecided keys that, given the next key, cannot be directories. */
     private void settle(ByteString next) throws EtcdException, InterruptedException {
         while (!undecided.isEmpty() && !next.startsWith(undecided.peek().getKey())) {
             KeyValue pair = undecided.pop();

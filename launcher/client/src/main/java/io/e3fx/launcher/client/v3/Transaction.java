@@ -16,15 +16,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.LongStream;
 
-/** One transaction: sends it, or finds out from past revisions whether it was applied. Immutable. */
+/** Sends a transaction, or determines from past revisions whether it was applied. Immutable. */
 final class Transaction {
 
     /**
-     * What a transaction did.
+     * The result of a transaction.
      *
-     * @param found for each part the key before the transaction. A directory delete has a placeholder, unless it was
-     *     applied and found no keys
-     * @param revision the reply's value is the revision of the response, or that at which the transaction was applied
+     * @param found the previous state of each part's key. A directory delete has a placeholder, unless it was applied
+     *     and found no keys
+     * @param revision a reply that holds the revision of the response, or the one at which the transaction was applied
      */
     record Result(boolean isApplied, List<Optional<KeyValue>> found, Reply<Long> revision) {}
 
@@ -62,8 +62,8 @@ final class Transaction {
     }
 
     /**
-     * Looks for the revision that this transaction created: among those that changed one of its keys, the one that found
-     * all guards true and left all keys as the transaction would. An identical write of another client is as good.
+     * Searches for the revision that this transaction created: one before which all guards held, and after which all
+     * keys are as the transaction would leave them. An identical write by another client also counts.
      *
      * @param sinceRevision a revision from before the transaction was sent
      * @throws EtcdException also if the revisions since then are compacted

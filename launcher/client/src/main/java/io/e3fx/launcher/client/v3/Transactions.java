@@ -51,7 +51,7 @@ final class Transactions implements Transactional {
         return outcomes.getFirst() instanceof Outcome.Applied applied ? withTtls(applied) : outcomes.getFirst();
     }
 
-    /** One attempt, as {@link io.e3fx.launcher.client.ClusterClient#write} makes it. */
+    /** Makes a single attempt, as {@link io.e3fx.launcher.client.ClusterClient#write} specifies. */
     Reply<Event> write(Write write) throws EtcdException, InterruptedException {
         return switch (apply(write, Retries.NONE)) {
             case Outcome.Applied applied -> applied.reply();

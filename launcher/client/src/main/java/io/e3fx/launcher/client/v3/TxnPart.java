@@ -32,9 +32,9 @@ record TxnPart(Write write, List<Compare> compares, List<RequestOp> operations) 
     }
 
     /**
-     * The part of a write that {@link #isPossible}.
+     * Creates the part for a write that satisfies {@link #isPossible}.
      *
-     * @param lease the lease of a put; 0: none
+     * @param lease the lease of a put, or 0
      * @param withOwnKey whether a directory delete includes the key that has the directory's name
      */
     static TxnPart of(Write write, long lease, boolean withOwnKey) {
@@ -86,12 +86,12 @@ record TxnPart(Write write, List<Compare> compares, List<RequestOp> operations) 
         return write instanceof Write.DeleteTree;
     }
 
-    /** Whether it has a guard on a single key. */
+    /** Whether this part has a guard on a single key. */
     boolean comparesKey() {
         return !isTree() && !compares.isEmpty();
     }
 
-    /** Whether its guard fails for ever once the key has changed. */
+    /** Whether the guard compares the mod revision, and so can never hold again once the key has changed. */
     boolean comparesRevision() {
         return comparesKey() && compares.getFirst().getTarget() == CompareTarget.MOD;
     }
@@ -105,7 +105,7 @@ record TxnPart(Write write, List<Compare> compares, List<RequestOp> operations) 
         });
     }
 
-    /** The state in which it leaves a single key if it is applied at this revision. */
+    /** Returns the state of the key after this part is applied at the given revision. */
     Optional<KeyValue> after(Optional<KeyValue> before, long revision) {
         if (!operations.getFirst().hasRequestPut()) {
             return Optional.empty();
@@ -122,7 +122,7 @@ record TxnPart(Write write, List<Compare> compares, List<RequestOp> operations) 
                 .build());
     }
 
-    /** Its event, without TTLs, if it is applied at this revision. */
+    /** Returns the event, without TTLs, that this part causes if applied at the given revision. */
     Event event(Optional<KeyValue> before, long revision) {
         return isTree()
                 ? new Event(Action.DELETE, Pairs.directory(write.key(), revision), Optional.empty())

@@ -37,7 +37,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
-/** The service Auth. Thread-safe. */
+/** A client of the Auth service. Thread-safe. */
 final class V3AccountAccess implements AccountAccess {
 
     private static final int AT_ONCE = 16;
@@ -74,7 +74,7 @@ final class V3AccountAccess implements AccountAccess {
         return ReadableKeys.writable(calls);
     }
 
-    /** Each user may ask for itself and its roles. */
+    /** Every user may read their own account and roles. */
     private Accounts own() throws EtcdException, InterruptedException {
         if (calls.credentials().isEmpty()) {
             return new Accounts(true, Accounts.Scope.NONE, List.of(), List.of());
@@ -83,7 +83,10 @@ final class V3AccountAccess implements AccountAccess {
         return new Accounts(true, Accounts.Scope.OWN, List.of(user), each(user.roles(), this::role));
     }
 
-    /** Whether authentication is on. The refusal of an empty login tells, with every version of etcd and for every caller. */
+    /**
+     * Detects whether authentication is enabled from the error for an empty login, which works for every caller and
+     * etcd version.
+     */
     private boolean isOn() throws EtcdException, InterruptedException {
         try {
             calls.ask(V3Method.AUTHENTICATE, AuthenticateRequest.getDefaultInstance());

@@ -24,9 +24,9 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * Calls the methods of the API at one endpoint after the other ({@link EndpointRotation}), as the user of the options. Where the
- * connection is for one cluster ({@link ClusterIdentity}), it ignores answers of others, and sends a write only to a member
- * that has just shown that it belongs to the cluster. Thread-safe.
+ * Calls v3 methods as the configured user, trying the endpoints in turn ({@link EndpointRotation}). If the connection
+ * is pinned to a cluster ({@link ClusterIdentity}), ignores responses from other clusters and sends writes only to
+ * recently verified members. Thread-safe.
  */
 public final class V3Calls {
 
@@ -79,7 +79,7 @@ public final class V3Calls {
         this.isSerializable = isSerializable;
     }
 
-    /** The same for reads at one revision. Writes are rejected. */
+    /** Returns a view that reads at the given revision and rejects writes. */
     V3Calls at(long revision) {
         if (revision < 1) {
             throw new IllegalArgumentException("the revision must be at least 1: " + revision);
@@ -97,18 +97,18 @@ public final class V3Calls {
         return pinnedRevision;
     }
 
-    /** The same for range requests whose response may be too large to receive. */
+    /** Returns a view with a lower response size limit, for range requests that may be too large. */
     V3Calls withMaxReplyBytes(long maxBytes) {
         return new V3Calls(this, transport.withMaxReplyBytes(maxBytes), pinnedRevision, isSerializable);
     }
 
-    /** The same for one member. */
+    /** Returns a view that calls only the given member. */
     public V3Calls via(Endpoint endpoint) {
         V3Calls member = new V3Calls(List.of(endpoint), options, transport, login, readableKeys);
         return new V3Calls(member, transport, pinnedRevision, isSerializable);
     }
 
-    /** The same for one member that works on all its data, and may be silent for long. */
+    /** Returns a view of one member with long timeouts, for operations on its whole database. */
     V3Calls patient(Endpoint member) {
         return new V3Calls(List.of(member), options, transport.patient(), login, readableKeys);
     }
@@ -126,7 +126,7 @@ public final class V3Calls {
         return options.separator();
     }
 
-    /** A key in the tree of this connection. */
+    /** Converts raw bytes to a key with this connection's separator. */
     Key path(ByteString key) {
         return Key.of(Pairs.bytes(key), options.separator());
     }
@@ -135,7 +135,7 @@ public final class V3Calls {
         return options.credentials();
     }
 
-    /** Calls a method that answers with one message. */
+    /** Calls a unary method. */
     public <A extends Message> Reply<A> ask(V3Method<A> rpc, Message question)
             throws EtcdException, InterruptedException {
         if (pinnedRevision > 0 && !rpc.isRead()) {
@@ -165,7 +165,7 @@ public final class V3Calls {
                 : request;
     }
 
-    /** Opens a call that answers with a stream of messages; the caller closes it. */
+    /** Opens a streaming call. The caller closes it. */
     <A extends Message> Opened<A> open(V3Method<A> rpc, List<? extends Message> questions)
             throws EtcdException, InterruptedException {
         return rotation.ask(
@@ -245,7 +245,7 @@ public final class V3Calls {
                 positive(header.getRevision()),
                 OptionalLong.empty(),
                 positive(header.getRaftTerm()),
-                // Not every answer has a header.
+                // Not every response has a header.
                 Optional.of(header.getClusterId()).filter(id -> id != 0).map(Long::toHexString),
                 endpoint);
     }
@@ -260,7 +260,10 @@ public final class V3Calls {
         }
     }
 
-    /** Makes sure that a write goes to a member of this cluster: a new connection may lead to anybody. */
+    /**
+     * Verifies before a write that the endpoint belongs to this cluster, since a new connection may reach another
+     * server.
+     */
     private void confirm(Endpoint endpoint) throws NotSentException, EtcdException, InterruptedException {
         Optional<ClusterIdentity> cluster = options.cluster();
         if (cluster.isEmpty() || cluster.get().vouchesFor(endpoint)) {
@@ -280,8 +283,8 @@ public final class V3Calls {
     }
 
     /**
-     * A question that a member answers only with a majority behind it, and in a few bytes: a key that the user may read,
-     * whether it exists or not.
+     * Builds a cheap quorum check: a linearizable, keys-only read of one key that the user may read and that need not
+     * exist.
      */
     RangeRequest question() throws EtcdException, InterruptedException {
         ByteRange first = readableKeys.readable(this).stream().findFirst().orElse(ByteRange.ALL);
@@ -292,7 +295,7 @@ public final class V3Calls {
                 .build();
     }
 
-    /** The current revision. The read also identifies the cluster, so a write that follows needs no other. */
+    /** Reads the current revision. This also verifies the member, so a write that follows needs no separate check. */
     long currentRevision() throws EtcdException, InterruptedException {
         Reply<?> reply = ask(V3Method.RANGE, question());
         options.cluster().ifPresent(cluster -> cluster.confirmed(reply.endpoint()));

@@ -54,8 +54,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
 /**
- * A client of etcd's v3 API, over gRPC. The API has no directories; here each separator in a key makes one ({@link
- * Key}), and a key's revisions are its indexes. A user who may not read all keys is shown the readable ones.
+ * A client of etcd's v3 API, over gRPC. The API has no directories, so they are derived from the separators in keys
+ * ({@link Key}), and revisions serve as indexes. A restricted user sees only the readable keys.
  */
 public final class V3Client implements ClusterClient, KeyHistory, SubtreeListing {
 
@@ -68,7 +68,6 @@ public final class V3Client implements ClusterClient, KeyHistory, SubtreeListing
     /** The directories that callers were shown; {@link ChangeStream} reports their changes. */
     private final Set<Key> directories;
 
-    /** A client with these options. */
     public V3Client(List<Endpoint> endpoints, ClientOptions options) {
         this(new V3Calls(endpoints, options));
     }
@@ -99,9 +98,9 @@ public final class V3Client implements ClusterClient, KeyHistory, SubtreeListing
     }
 
     /**
-     * A client that lists and reads keys as they were at a revision, without TTLs, and rejects writes. Once the revision is
-     * compacted, reads fail with {@link ErrorCode#EVENT_INDEX_CLEARED}. It shares the connections of this client and ends with
-     * it.
+     * Returns a client that reads keys as they were at a revision, without TTLs, and rejects writes. Once the revision
+     * is compacted, reads fail with {@link ErrorCode#EVENT_INDEX_CLEARED}. It shares this client's connections and is
+     * closed with it.
      */
     public ClusterClient at(long revision) {
         return new V3Client(calls.at(revision), ConcurrentHashMap.newKeySet());
@@ -112,17 +111,17 @@ public final class V3Client implements ClusterClient, KeyHistory, SubtreeListing
         return new V3Client(calls.serializableAt(revision), ConcurrentHashMap.newKeySet());
     }
 
-    /** The leases; ends with the client. */
+    /** Returns access to leases, valid until this client is closed. */
     public LeaseAccess leases() {
         return new V3LeaseAccess(calls);
     }
 
-    /** The methods of the API with their own messages; ends with the client. */
+    /** Returns access to the raw gRPC methods, valid until this client is closed. */
     public V3Calls calls() {
         return calls;
     }
 
-    /** The maintenance of the members' data; ends with the client. */
+    /** Returns access to maintenance operations, valid until this client is closed. */
     public Maintenance maintenance() {
         return new V3Maintenance(calls);
     }
@@ -244,13 +243,9 @@ public final class V3Client implements ClusterClient, KeyHistory, SubtreeListing
         return new KeyExpirations(calls).withTtl(Pairs.key(path, pair));
     }
 
-    /**
-     * Keys in a directory whose names begin at the same place.
-     *
-     * @param prefix what is before the names
-     */
+    /** A range of a directory's keys whose child names all follow the same prefix. */
     private record Part(ByteRange range, ByteString prefix) {
-        /** The root has the keys that begin with a separator, and those before and behind them. */
+        /** The root has three parts: the keys with a leading separator, and those that sort before and after them. */
         static List<Part> of(Key directory, ByteString separator) {
             if (!directory.isRoot()) {
                 ByteString prefix = Pairs.bytes(directory.prefix());
@@ -275,10 +270,10 @@ public final class V3Client implements ClusterClient, KeyHistory, SubtreeListing
     }
 
     /**
-     * Sends a request of the JSON gateway over gRPC, because the gateway may be off and knows no certificates. Of a stream it
-     * returns the beginning.
+     * Sends a JSON gateway request over gRPC, because the gateway may be disabled and does not support certificate
+     * users. For a streaming method, returns only the first message.
      *
-     * @return absent when gRPC has no method of its name
+     * @return absent if there is no matching gRPC method
      */
     public Optional<RawReply> send(RawRequest request) throws EtcdException, InterruptedException {
         Optional<GatewayCall> call = GatewayCall.of(request);
@@ -323,7 +318,7 @@ public final class V3Client implements ClusterClient, KeyHistory, SubtreeListing
     public WatchStream follow(Key path, long since) throws EtcdException, InterruptedException {
         List<ByteRange> readable = calls.readableOf(ByteRange.below(Pairs.bytes(path.prefix())));
         if (since > 0 && readable.size() > 1) {
-            // Each range has a stream of its own: the last event of one says nothing of the others.
+            // Ranges are watched independently, so the last event of one is not a safe resume point for the others.
             throw GrpcErrors.refused(
                     ErrorCode.EVENT_INDEX_CLEARED,
                     "A watch on multiple ranges cannot be resumed",

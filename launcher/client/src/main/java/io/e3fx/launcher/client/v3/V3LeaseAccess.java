@@ -18,7 +18,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** The service Lease. Thread-safe. */
+/** A client of the Lease service. Thread-safe. */
 final class V3LeaseAccess implements LeaseAccess {
 
     private static final int NOT_FOUND = 404;
@@ -63,7 +63,7 @@ final class V3LeaseAccess implements LeaseAccess {
 
     @Override
     public Optional<Lease> ofKey(Key key) throws EtcdException, InterruptedException {
-        // From 3.7 on etcd leaves the lease out of answers with keys alone.
+        // Since 3.7, etcd omits the lease from keys-only responses.
         long id = calls
                 .ask(
                         V3Method.RANGE,

@@ -23,10 +23,10 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.regex.Pattern;
 
-/** The service Maintenance, and the compaction of KV. Thread-safe. */
+/** A client of the Maintenance service and of KV compaction. Thread-safe. */
 final class V3Maintenance implements Maintenance {
 
-    /** An alarm as a status spells it. The method Alarm would write an entry into the log with each question. */
+    /** Matches an alarm in a Status response. The Alarm method is avoided because each call writes to the Raft log. */
     private static final Pattern ALARM = Pattern.compile("memberID:([0-9]+)\\s+alarm:(NOSPACE|CORRUPT)");
 
     private final V3Calls calls;
@@ -52,7 +52,7 @@ final class V3Maintenance implements Maintenance {
                 alarms(status.getErrorsList()));
     }
 
-    /** The alarms among what a member complains of. */
+    /** Extracts the alarms from the errors in a Status response. */
     static List<Alarm> alarms(List<String> errors) {
         return errors.stream()
                 .flatMap(error -> ALARM.matcher(error).results())

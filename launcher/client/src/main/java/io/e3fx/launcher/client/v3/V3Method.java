@@ -35,11 +35,11 @@ import java.util.function.Function;
 /**
  * A method of the v3 API.
  *
- * @param path as gRPC names it
- * @param gatewayPath as the JSON gateway names it
- * @param isRead whether it may be asked again although it may have been done
- * @param parser reads its answers
- * @param header finds the header of an answer
+ * @param path the gRPC path
+ * @param gatewayPath the JSON gateway path
+ * @param isRead whether a call may be retried even if it might have been executed
+ * @param parser parses a response
+ * @param header extracts the header of a response
  */
 public record V3Method<A extends Message>(
         String path, String gatewayPath, boolean isRead, Parser<A> parser, Function<A, ResponseHeader> header) {
@@ -77,7 +77,7 @@ public record V3Method<A extends Message>(
     public static final V3Method<LeaseLeasesResponse> LEASES =
             read("Lease/LeaseLeases", "lease/leases", LeaseLeasesResponse.parser(), LeaseLeasesResponse::getHeader);
 
-    /** A stream, of which each question can have a call of its own. */
+    /** A streaming method that can also be called once per request. */
     public static final V3Method<LeaseKeepAliveResponse> KEEP_ALIVE = write(
             "Lease/LeaseKeepAlive",
             "lease/keepalive",
@@ -161,12 +161,14 @@ public record V3Method<A extends Message>(
     public static final V3Method<AuthEnableResponse> REVOKE_PERMISSION =
             ofAccounts("RoleRevokePermission", "role/revoke");
 
-    /** A change of users or roles: all such answers have a header alone. */
+    /**
+     * Creates a method that changes users or roles. All their responses contain only a header, so they share one type.
+     */
     private static V3Method<AuthEnableResponse> ofAccounts(String name, String gateway) {
         return write("Auth/" + name, "auth/" + gateway, AuthEnableResponse.parser(), AuthEnableResponse::getHeader);
     }
 
-    /** The same method for a caller that may repeat it, so that it fails over as a read does. */
+    /** Marks this method as safe to retry, so that it fails over as a read does. */
     public V3Method<A> asRead() {
         return new V3Method<>(path, gatewayPath, true, parser, header);
     }

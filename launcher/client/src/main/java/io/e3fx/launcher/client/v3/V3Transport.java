@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 
-/** Where calls of the v3 API go: to a member, or to a snapshot file. Thread-safe. */
+/** Delivers v3 calls to a member or to a snapshot file. Thread-safe. */
 interface V3Transport extends AutoCloseable {
 
     /** The responses of a call. */
@@ -17,10 +17,9 @@ interface V3Transport extends AutoCloseable {
         /** Sends another message on a bidirectional stream, from any thread. {@link #next} reports a failure. */
         void send(Message message);
 
-        /** Whether {@link #close} was called. */
         boolean isClosed();
 
-        /** Ends the call, from any thread. */
+        /** Cancels the call. May be called by any thread. */
         @Override
         void close();
     }
@@ -34,13 +33,13 @@ interface V3Transport extends AutoCloseable {
             Endpoint endpoint, V3Method<A> rpc, List<? extends Message> requests, Optional<String> token)
             throws IOException, InterruptedException;
 
-    /** The same for calls that take long and have one request each. */
+    /** Returns a transport with long timeouts, for slow calls with a single request. */
     V3Transport patient();
 
-    /** The same for unary calls with a lower limit on the size of a response. */
+    /** Returns a transport with a lower response size limit, for unary calls. */
     V3Transport withMaxReplyBytes(long maxBytes);
 
-    /** Ends all calls. */
+    /** Cancels all calls. */
     @Override
     void close();
 }

@@ -16,10 +16,8 @@ import java.util.function.Predicate;
  */
 public final class ValueSample {
 
-    /** How much is read at most. */
     public record Bounds(int pageKeys, int maxRequests) {}
 
-    /** What the search has shown. */
     public enum Outcome {
         FOUND,
         /** No readable value matches. */

@@ -1,4 +1,4 @@
-/** A client of etcd's v3 API, which shows its keys as those of a tree. */
+/** A client of etcd's v3 API that presents the keys as a tree. */
 @NullMarked
 package io.e3fx.launcher.client.v3;
 

@@ -21,13 +21,12 @@ import picocli.CommandLine.UnmatchedArgumentException;
 /** The v3 commands of {@code e3fx etcdctl} and {@code e3fx ctl}. */
 public final class CtlV3 {
 
-    /** The work of a command. */
     @FunctionalInterface
     private interface Action {
         void run(V3Session session) throws EtcdException, V3CommandException, IOException, InterruptedException;
     }
 
-    /** The exit status of a process that Ctrl+C ends. */
+    /** The conventional exit status after Ctrl+C. */
     private static final int INTERRUPTED = 130;
 
     private static final String NO_CLUSTER =
@@ -36,7 +35,7 @@ public final class CtlV3 {
 
     private static final String API_LEVEL = "3.4";
 
-    /** Commands and options that only etcdctl has. */
+    /** The etcdctl commands and options that e3fx does not support. */
     public static final Set<String> ELSEWHERE = Set.of(
             "check",
             "elect",
@@ -67,24 +66,23 @@ public final class CtlV3 {
         this.line = commandLine();
     }
 
-    /** The commands, to be listed below {@code e3fx} under this name. Only {@link #run} executes them. */
+    /** Returns the command tree for help and completion. Use {@link #run} to execute a command. */
     public static CommandLine subcommand(String name, Console console, Map<String, String> environment) {
         return new CtlV3(name, console, environment).line.setCommandName(name);
     }
 
     /**
-     * Runs one command; returns its exit status.
+     * Runs one command and returns its exit status.
      *
-     * @param name the name that was typed, for help and messages
-     * @param console where it reads and prints
-     * @param environment the variables {@code ETCDCTL_*}
-     * @param arguments those after the name
+     * @param name {@code ctl} or {@code etcdctl}, for help and error messages
+     * @param environment the source of the {@code ETCDCTL_*} variables
+     * @param arguments the arguments after the name
      */
     public static int run(String name, Console console, Map<String, String> environment, List<String> arguments) {
         return new CtlV3(name, console, environment).line.execute(arguments.toArray(String[]::new));
     }
 
-    /** Reads a command that stands in another one's input. */
+    /** Parses a nested command, such as one line of a transaction. */
     V3Arguments arguments(List<String> words) {
         ParseResult parsed = commandLine().parseArgs(words.toArray(String[]::new));
         return new V3Arguments(parsed.subcommand(), parsed, environment);

@@ -13,11 +13,10 @@ import io.e3fx.text.GoFormat;
 import java.util.List;
 
 /**
- * Prints keys.
+ * Prints key-value pairs.
  *
- * @param output how and where to
- * @param isHex whether keys and values are printed as hexadecimal numbers
- * @param isValueOnly whether keys are left out
+ * @param isHex whether keys and values are printed in hexadecimal
+ * @param isValueOnly whether keys are omitted
  */
 record KeyOutput(V3Output output, boolean isHex, boolean isValueOnly) {
 

@@ -10,29 +10,28 @@ import java.util.stream.Stream;
 import picocli.CommandLine.ParseResult;
 
 /**
- * The words and options of a command, and etcdctl's variables. Immutable.
+ * The arguments, flags and environment variables of a command. Immutable.
  *
- * @param parsed the words of the command itself
- * @param before the words before its name
- * @param environment of the process
+ * @param parsed the arguments of the subcommand
+ * @param before the global flags that precede the subcommand's name
  */
 record V3Arguments(ParseResult parsed, ParseResult before, Map<String, String> environment) {
 
-    /** A range as requests have it: an empty end means only the key, a zero byte means no end. */
+    /** A key range in etcd's encoding: an empty end selects only the key, and a zero byte means no upper bound. */
     record Range(ByteString key, ByteString end) {}
 
-    /** As a key the first one, as an end none. */
+    /** The smallest possible key. As a range end, it means no upper bound. */
     static final ByteString ZERO_BYTE = ByteString.copyFrom(new byte[1]);
 
-    /** The words that are no flags. */
+    /** Returns the positional arguments. */
     List<String> words() {
         return parsed.matchedPositionalValue(0, List.of());
     }
 
     /**
-     * So many words.
+     * Returns the positional arguments, of which there must be exactly {@code count}.
      *
-     * @throws V3CommandException with this problem when there are others
+     * @throws V3CommandException otherwise, with {@code problem} as its message
      */
     List<String> words(int count, String problem) throws V3CommandException {
         if (words().size() != count) {
@@ -45,7 +44,7 @@ record V3Arguments(ParseResult parsed, ParseResult before, Map<String, String> e
         return Boolean.parseBoolean(text(flag));
     }
 
-    /** The same of a switch that is usually on. */
+    /** Returns the value of a boolean flag, or the given default if the flag is not on the command line. */
     boolean isOr(V3Flag flag, boolean usual) {
         return typed(flag).map(Boolean::parseBoolean).orElse(usual);
     }
@@ -58,7 +57,7 @@ record V3Arguments(ParseResult parsed, ParseResult before, Map<String, String> e
         return new GoTypes.Time().convert(text(flag));
     }
 
-    /** The value from the command line, else from the variable, else the usual one. */
+    /** Returns the flag's value from the command line, else from the environment, else its default. */
     String text(V3Flag flag) {
         return typed(flag)
                 .or(() -> Optional.ofNullable(environment.get("ETCDCTL_" + flag.name()))
@@ -74,9 +73,9 @@ record V3Arguments(ParseResult parsed, ParseResult before, Map<String, String> e
     }
 
     /**
-     * Key and end of a range as {@code --prefix} and {@code --from-key} change them.
+     * Returns the key range, taking {@code --prefix} and {@code --from-key} into account.
      *
-     * @param words the key, and perhaps the end
+     * @param words the key and an optional range end
      */
     Range range(List<String> words) throws V3CommandException {
         ByteString key = ByteString.copyFromUtf8(words.getFirst());
@@ -99,7 +98,7 @@ record V3Arguments(ParseResult parsed, ParseResult before, Map<String, String> e
         return new Range(key.isEmpty() ? ZERO_BYTE : key, isOpen ? ZERO_BYTE : prefixEnd(key));
     }
 
-    /** The first key behind all that begin with this one; a zero byte: there is none. */
+    /** Returns the exclusive end of the prefix's range, or a zero byte if the range has no upper bound. */
     static ByteString prefixEnd(ByteString key) {
         for (int i = key.size() - 1; i >= 0; i--) {
             if (key.byteAt(i) != (byte) 0xff) {

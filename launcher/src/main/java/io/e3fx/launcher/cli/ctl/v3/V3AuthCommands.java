@@ -35,7 +35,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 
-/** {@code auth}, {@code user} and {@code role}: users and their rights. */
+/** The {@code auth}, {@code user} and {@code role} commands. */
 final class V3AuthCommands {
 
     private static final Set<String> PERMISSIONS = Set.of("READ", "WRITE", "READWRITE");
@@ -43,7 +43,7 @@ final class V3AuthCommands {
 
     private V3AuthCommands() {}
 
-    /** Also gives the user root its role, which there must be. */
+    /** Enables auth, first creating and granting the required root role if the root user lacks it. */
     static void enable(V3Session session) throws EtcdException, V3CommandException, InterruptedException {
         session.arguments().words(0, "auth enable command does not accept any arguments");
         try {
@@ -99,7 +99,7 @@ final class V3AuthCommands {
         session.output().done(answer, "Password updated");
     }
 
-    /** Asked for twice, or with {@code --interactive=false} the first word of standard input. */
+    /** Prompts for the password twice. With {@code --interactive=false}, reads the first word of standard input. */
     private static String newPassword(String name, V3Session session) throws V3CommandException, IOException {
         if (!session.arguments().isOr(V3Flag.INTERACTIVE, true)) {
             String line = new BufferedReader(
@@ -234,7 +234,7 @@ final class V3AuthCommands {
         }
     }
 
-    /** The ranges of all permissions but those of one type. */
+    /** Prints the ranges of all permissions except those of the given type. */
     private static void ranges(List<Permission> permissions, Permission.Type butOf, V3Output output) {
         permissions.stream()
                 .filter(permission -> permission.getPermType() != butOf)

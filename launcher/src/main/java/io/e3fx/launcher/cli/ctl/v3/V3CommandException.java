@@ -1,6 +1,6 @@
 package io.e3fx.launcher.cli.ctl.v3;
 
-/** A command ends with a sentence and an exit status. */
+/** Thrown to exit a command with an error message and a status. */
 final class V3CommandException extends Exception {
 
     private static final long serialVersionUID = 1L;

@@ -7,7 +7,7 @@ import picocli.CommandLine.Model.OptionSpec;
 
 /** All flags, with etcdctl's names: {@link #WRITE_OUT} is {@code --write-out}. */
 enum V3Flag {
-    // Flags of every command; each has a variable ETCDCTL_NAME, too.
+    // Global flags, which can also be set with ETCDCTL_* environment variables.
     ENDPOINTS("URL[,URL]", "127.0.0.1:2379", "Client URLs of the members"),
     WRITE_OUT("FORMAT", "simple", "simple, fields, json or table"),
     HEX("Print keys and values in hexadecimal"),

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/** {@code put}, {@code get}, {@code del} and {@code compaction}; the first three also stand in transactions. */
+/** {@code put}, {@code get}, {@code del} and {@code compaction}. The first three can also be used in transactions. */
 final class V3KeyCommands {
 
     private static final Map<String, SortTarget> SORT_TARGETS = Map.of(
@@ -43,7 +43,7 @@ final class V3KeyCommands {
         KeyOutput.of(session).put(session.ask(V3Method.PUT, request));
     }
 
-    /** The request of a line that must have the value. */
+    /** Builds a put request for a transaction, where the value cannot come from standard input. */
     static PutRequest.Builder wholePut(V3Arguments arguments) throws V3CommandException {
         PutRequest.Builder request = put(arguments);
         if (!request.getIgnoreValue() && arguments.words().size() < 2) {
@@ -52,7 +52,7 @@ final class V3KeyCommands {
         return request;
     }
 
-    /** The request, without a value if none was typed. */
+    /** Builds a put request. The value is empty if the arguments have none. */
     private static PutRequest.Builder put(V3Arguments arguments) throws V3CommandException {
         List<String> words = arguments.words();
         if (words.isEmpty()) {
@@ -111,7 +111,7 @@ final class V3KeyCommands {
             throw unknown("bad sort target " + sortBy);
         }
         SortOrder order = switch (arguments.text(V3Flag.ORDER).toUpperCase(Locale.ROOT)) {
-            // As etcd's client does: keys come in their order anyway.
+            // As in etcd's client: results are in ascending key order by default.
             case "ASCEND" -> target == SortTarget.KEY ? SortOrder.NONE : SortOrder.ASCEND;
             case "DESCEND" -> SortOrder.DESCEND;
             case "" -> SortOrder.NONE;

@@ -30,15 +30,15 @@ final class V3LeaseCommands {
     private static final String NOT_FOUND = "etcdserver: requested lease not found";
     private static final String BAD_ID = "bad lease ID arg (%s), expecting ID in Hex";
 
-    /** What all responses about one lease have. */
+    /** The fields common to all responses about a single lease. */
     private record Lease(ResponseHeader header, long id, long ttlSeconds) {}
 
     private V3LeaseCommands() {}
 
     /**
-     * Reads a lease's ID.
+     * Parses a hexadecimal lease ID.
      *
-     * @param problem the sentence when it is none, with a place for the reason
+     * @param problem the error message, with {@code %s} for the cause
      */
     static long id(String text, String problem) throws V3CommandException {
         try {
@@ -147,7 +147,7 @@ final class V3LeaseCommands {
         }
     }
 
-    /** Renews it when a third of its time is over, until it is gone. */
+    /** Renews the lease at intervals of a third of its TTL, until it expires or is revoked. */
     static void keepAlive(V3Session session) throws V3CommandException, InterruptedException {
         long id = id(session, "lease keep-alive command needs lease ID as argument");
         boolean isOnce = session.arguments().is(V3Flag.ONCE);

@@ -56,7 +56,7 @@ final class V3MaintenanceCommands {
         }
     }
 
-    /** Go's text format of a message: it omits an ID of 0 and ends with a blank. */
+    /** Formats an alarm in Go's protobuf text format, which omits an ID of 0 and ends with a space. */
     private static String text(AlarmMember alarm) {
         String member = alarm.getMemberID() == 0 ? "" : "memberID:" + Long.toUnsignedString(alarm.getMemberID()) + " ";
         return member + "alarm:" + alarm.getAlarm().name() + " ";

@@ -182,7 +182,7 @@ final class V3MemberCommands {
                 .toList();
     }
 
-    /** Omits Unix sockets, unless the member has no other URL: then it must not pass as healthy. */
+    /** Omits Unix socket URLs, unless the member has no others: it must then be reported as unhealthy, not skipped. */
     static List<String> clientUrls(List<String> advertised) {
         List<String> supported =
                 advertised.stream().filter(url -> !isUnixSocket(url)).toList();
@@ -227,7 +227,7 @@ final class V3MemberCommands {
         }
     }
 
-    /** Reads a key through consensus; that the user may not read it is an answer, too. An alarm is unhealthy. */
+    /** Checks health with a linearizable read. "Permission denied" counts as healthy, an active alarm as unhealthy. */
     private static JsonObject health(String endpoint, V3Session session)
             throws V3CommandException, InterruptedException {
         RangeRequest.Builder request = RangeRequest.newBuilder().setKey(ByteString.copyFromUtf8("health"));
@@ -254,7 +254,7 @@ final class V3MemberCommands {
         return problem.isEmpty() ? health : health.with("error", problem);
     }
 
-    /** Empty when there is no alarm. The blank after each name is etcdctl's. */
+    /** Lists the active alarms, or returns an empty string. As in etcdctl, a space follows each name. */
     private static String alarmProblem(String endpoint, V3Session session)
             throws V3CommandException, InterruptedException {
         try {

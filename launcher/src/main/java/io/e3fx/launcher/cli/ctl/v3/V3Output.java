@@ -19,7 +19,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Prints answers in one of etcdctl's formats. */
+/** Prints responses in one of etcdctl's formats. */
 final class V3Output {
 
     /** The formats of {@code -w}. */
@@ -67,7 +67,7 @@ final class V3Output {
         console.out().println(line);
     }
 
-    /** Bytes are printed as they are, whatever they mean. */
+    /** Prints raw bytes without decoding them. */
     void line(byte[] line) {
         console.out().write(line, 0, line.length);
         console.out().println();
@@ -86,7 +86,7 @@ final class V3Output {
         field(name, GoFormat.quoted(value.toByteArray()));
     }
 
-    /** The lines of {@code -w fields} that all answers begin with. */
+    /** Prints the response header in the {@code -w fields} format. */
     void header(ResponseHeader header) {
         field("ClusterID", Long.toUnsignedString(header.getClusterId()));
         field("MemberID", Long.toUnsignedString(header.getMemberId()));
@@ -106,7 +106,7 @@ final class V3Output {
         line(JsonStyle.GO.write(objects));
     }
 
-    /** An answer that says no more than that it was done: a sentence, or its header. */
+    /** Prints a response that only acknowledges success. The simple format prints the given text instead. */
     void done(Message answer, String sentence) throws V3CommandException {
         switch (format) {
             case SIMPLE -> line(sentence);
@@ -118,7 +118,7 @@ final class V3Output {
         }
     }
 
-    /** The same of those that etcdctl prints no fields of. */
+    /** Prints an acknowledgement for which etcdctl does not support {@code -w fields}. */
     void doneWithoutFields(Message answer, String sentence) throws V3CommandException {
         if (format == Format.FIELDS) {
             throw unsupported();
@@ -154,7 +154,7 @@ final class V3Output {
         line(rule);
     }
 
-    /** With all the missing width before each text, or half of it. */
+    /** Formats a table row: right-aligned if {@code part} is 1, centred and in upper case if it is 2. */
     private static String row(List<String> texts, List<Integer> widths, int part) {
         return IntStream.range(0, texts.size())
                 .mapToObj(column -> {

@@ -26,10 +26,10 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** One command with the connection that its flags describe, made when it is first needed. Confined to one thread. */
+/** The arguments, output and lazily opened connection of one command. Confined to one thread. */
 final class V3Session implements AutoCloseable {
 
-    /** The time for an option of 0, which means no limit. */
+    /** An effectively infinite timeout, used when a timeout flag is 0. */
     private static final Duration NO_TIMEOUT = Duration.ofDays(1);
 
     private final Console console;
@@ -72,7 +72,7 @@ final class V3Session implements AutoCloseable {
         return calls().stream(method, request.build());
     }
 
-    /** The members to ask, as they were typed. */
+    /** Returns the endpoints exactly as the user entered them. */
     List<String> endpoints() {
         return Arrays.stream(arguments.text(V3Flag.ENDPOINTS).split(","))
                 .filter(endpoint -> !endpoint.isBlank())
@@ -146,7 +146,7 @@ final class V3Session implements AutoCloseable {
         return Optional.of(arguments.text(flag)).filter(name -> !name.isEmpty()).map(Path::of);
     }
 
-    /** A failure in etcd's words, or in ours when no member answered. */
+    /** Returns etcd's error message, or a description of the failed attempts if no member responded. */
     static String problem(EtcdException e) {
         return switch (e) {
             case RefusedException refused -> refused.error().message();

@@ -57,7 +57,7 @@ final class V3TxnCommand {
         KeyOutput.of(session).transaction(session.ask(V3Method.TXN, request));
     }
 
-    /** The lines up to an empty one. */
+    /** Reads lines up to the next blank line. */
     private static List<String> part(String prompt, BufferedReader in, V3Session session)
             throws V3CommandException, IOException {
         if (session.arguments().is(V3Flag.INTERACTIVE)) {

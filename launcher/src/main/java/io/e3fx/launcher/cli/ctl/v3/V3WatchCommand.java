@@ -10,7 +10,7 @@ import io.e3fx.messages.WatchResponse;
 import java.util.List;
 import java.util.Optional;
 
-/** {@code watch}: prints changes until Ctrl+C, whichever member goes. */
+/** {@code watch}: prints changes until Ctrl+C, failing over to another member if necessary. */
 final class V3WatchCommand {
 
     private static final String COMPACTED = "etcdserver: mvcc: required revision has been compacted";
@@ -18,7 +18,7 @@ final class V3WatchCommand {
     private final KeyOutput output;
     private final V3Session session;
 
-    /** Its start revision follows the printed events, so that it resumes the watch. */
+    /** The start revision advances as events are printed, so sending this request again resumes the watch. */
     private final WatchCreateRequest.Builder request;
 
     private V3WatchCommand(V3Session session, WatchCreateRequest.Builder request) {

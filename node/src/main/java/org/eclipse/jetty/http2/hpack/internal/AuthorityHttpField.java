@@ -6,9 +6,10 @@ import org.eclipse.jetty.http.HostPortHttpField;
 import org.eclipse.jetty.http.HttpHeader;
 
 /**
- * The header {@code :authority}, in the place of Jetty's class of this name, which ends the connection when it is no host:
- * etcd's client 3.4 sends the whole URL of an endpoint ({@code etcdctl endpoint status}), that of 3.5.0 a list of them, and
- * gRPC's C-core all addresses, separated by commas. Jetty has no other way to get between; the class path has this jar first.
+ * Replaces Jetty's class for the {@code :authority} header, which closes the connection if the value is not a host.
+ * etcd's 3.4 client sends a whole endpoint URL ({@code etcdctl endpoint status}), its 3.5.0 client a list of endpoints,
+ * and gRPC's C-core a comma-separated list of addresses. Jetty has no hook for this, so this jar must come first on the
+ * class path.
  */
 public class AuthorityHttpField extends HostPortHttpField {
 

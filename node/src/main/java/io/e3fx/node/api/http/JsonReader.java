@@ -197,7 +197,7 @@ final class JsonReader {
         int bits = field.getJavaType() == FieldDescriptor.JavaType.LONG ? 64 : 32;
         try {
             BigDecimal exact = new BigDecimal(number);
-            if (exact.signum() != 0 && exact.precision() - (long) exact.scale() > 20) {
+            if (exact.signum() != 0 && Math.abs(exact.precision() - (long) exact.scale()) > 20) {
                 return Optional.empty(); // a large exponent could expand to millions of digits
             }
             BigInteger whole = exact.toBigIntegerExact();

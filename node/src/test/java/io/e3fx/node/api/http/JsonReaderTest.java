@@ -71,6 +71,7 @@ class JsonReaderTest {
                 "{\"limit\":\" 1\"}       | (line 1:10): invalid value for int64 field limit: \" 1\"",
                 "{\"limit\":1e999999999}  | (line 1:10): invalid value for int64 field limit: 1e999999999",
                 "{\"limit\":1e-999999999} | (line 1:10): invalid value for int64 field limit: 1e-999999999",
+                "{\"limit\":1e-499999999} | (line 1:10): invalid value for int64 field limit: 1e-499999999",
                 "{\"keys_only\":\"true\"} | (line 1:14): invalid value for bool field keysOnly: \"true\"",
                 "{\"key\":\"\",\"key\":1} | (line 1:11): duplicate field \"key\"",
             })

@@ -114,7 +114,7 @@ final class DraftFiles {
     /** Deletes the draft's file, unless another instance of the app has since stored a different draft in it. */
     void remove(Draft draft) throws IOException {
         Path file = file(draft.key());
-        if (read(file).filter(there -> !isSame(there, draft)).isEmpty()) {
+        if (read(file).filter(there -> !isSame(there, fitting(draft))).isEmpty()) {
             Files.deleteIfExists(file);
         }
     }

@@ -118,7 +118,10 @@ class DraftFilesTest {
         int most = (int) (DraftFiles.MOST_FILE_BYTES / 6);
         Draft merging = withMerge("x".repeat(most), "");
         files().save(merging);
+
         assertThat(files().load().drafts()).isEqualTo(List.of(DRAFT));
+        files().remove(merging);
+        assertThat(files().load().drafts()).isEmpty();
     }
 
     @Test

@@ -14,7 +14,7 @@ public interface PageHost {
     /** Shows a message with a button, for longer than a plain toast. */
     void offer(String sentence, String action, Runnable run);
 
-    /** Shows a warning until the user closes it. */
+    /** Shows a warning toast. */
     void warn(String sentence);
 
     /** Shows a warning with a button. */

@@ -6,7 +6,7 @@ import io.e3fx.node.config.Flag.Treatment.WithoutEffect;
 import java.util.List;
 
 /**
- * The etcd flags that have no effect here. Flags for security, membership or durability are rejected, so that users do
+ * The etcd flags that have no effect here. Flags for security or membership are rejected, so that users do
  * not rely on them. Tuning flags are accepted with a warning, so that existing command lines work. {@link
  * OtherVersions} has harmless flags that etcd 3.4 lacks. To implement a flag, move it to {@link Flags} and read it in
  * {@link ConfigAssembly}.

@@ -14,6 +14,12 @@ import org.junit.jupiter.api.Test;
 class RawRequestTest {
 
     @Test
+    void renewingALeaseIsAWrite() {
+        assertThat(RawRequest.of("POST", "/v3/lease/keepalive").isRead()).isFalse();
+        assertThat(RawRequest.of("POST", "/v3/lease/timetolive").isRead()).isTrue();
+    }
+
+    @Test
     void whatWentOutIsReadBackAsItWas() {
         RawRequest request = RawRequest.ofKey("PUT", "/a b/ü+%/c")
                 .query("prevIndex", "3")

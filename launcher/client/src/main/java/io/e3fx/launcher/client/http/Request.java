@@ -22,7 +22,6 @@ public record Request(Method method, String path, SortedMap<String, String> quer
     private static final Set<String> GATEWAY_READS = Set.of(
             "/v3/kv/range",
             "/v3/watch",
-            "/v3/lease/keepalive",
             "/v3/lease/timetolive",
             "/v3/lease/leases",
             "/v3/cluster/member/list",

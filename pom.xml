@@ -22,6 +22,7 @@
     <module>node/messages</module>
     <module>node/snapshot</module>
     <module>launcher/client</module>
+    <module>launcher/keyspace</module>
     <module>node</module>
     <module>.ci/lint</module>
     <module>launcher</module>
@@ -98,6 +99,7 @@
       <dependency><groupId>io.e3fx</groupId><artifactId>node</artifactId><version>${project.version}</version><classifier>classes</classifier></dependency>
       <dependency><groupId>io.e3fx</groupId><artifactId>node</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>io.e3fx</groupId><artifactId>client</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.e3fx</groupId><artifactId>keyspace</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.e3fx</groupId><artifactId>launcher</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.e3fx</groupId><artifactId>app</artifactId><version>${project.version}</version></dependency>
 

@@ -13,13 +13,13 @@
   <dependencies>
     <dependency><groupId>io.e3fx</groupId><artifactId>icons</artifactId></dependency>
     <dependency><groupId>io.e3fx</groupId><artifactId>launcher</artifactId></dependency>
+    <dependency><groupId>io.e3fx</groupId><artifactId>keyspace</artifactId></dependency>
     <dependency><groupId>org.openjfx</groupId><artifactId>javafx-controls</artifactId></dependency>
     <dependency><groupId>io.github.mkpaz</groupId><artifactId>atlantafx-base</artifactId></dependency>
     <dependency><groupId>org.controlsfx</groupId><artifactId>controlsfx</artifactId></dependency>
     <dependency><groupId>org.pcollections</groupId><artifactId>pcollections</artifactId></dependency>
     <dependency><groupId>org.snakeyaml</groupId><artifactId>snakeyaml-engine</artifactId></dependency>
     <dependency><groupId>io.github.java-diff-utils</groupId><artifactId>java-diff-utils</artifactId></dependency>
-    <dependency><groupId>de.siegmar</groupId><artifactId>fastcsv</artifactId></dependency>
     <dependency><groupId>com.github.javakeyring</groupId><artifactId>java-keyring</artifactId></dependency>
     <dependency><groupId>org.testfx</groupId><artifactId>testfx-core</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.testfx</groupId><artifactId>testfx-junit5</artifactId><scope>test</scope></dependency>

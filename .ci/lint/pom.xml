@@ -81,6 +81,7 @@
                 <root>${maven.multiModuleProjectDirectory}/node/snapshot/src/main/java</root>
                 <root>${maven.multiModuleProjectDirectory}/node/src/main/java</root>
                 <root>${maven.multiModuleProjectDirectory}/launcher/client/src/main/java</root>
+                <root>${maven.multiModuleProjectDirectory}/launcher/keyspace/src/main/java</root>
                 <root>${maven.multiModuleProjectDirectory}/launcher/src/main/java</root>
                 <root>${maven.multiModuleProjectDirectory}/app/src/main/java</root>
               </compileSourceRoots>
@@ -103,6 +104,7 @@
                 <root>${maven.multiModuleProjectDirectory}/node/snapshot/src/test/java</root>
                 <root>${maven.multiModuleProjectDirectory}/node/src/test/java</root>
                 <root>${maven.multiModuleProjectDirectory}/launcher/client/src/test/java</root>
+                <root>${maven.multiModuleProjectDirectory}/launcher/keyspace/src/test/java</root>
                 <root>${maven.multiModuleProjectDirectory}/launcher/src/test/java</root>
                 <root>${maven.multiModuleProjectDirectory}/app/src/test/java</root>
               </compileSourceRoots>

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.changes.ChangesTool;
 import io.e3fx.app.changes.Task;
-import io.e3fx.app.changes.TaskReport;
 import io.e3fx.app.exchange.ExchangeTool;
-import io.e3fx.app.exchange.FileFormat;
 import io.e3fx.app.fx.FxExtension;
 import io.e3fx.app.page.AppCommand;
+import io.e3fx.keyspace.formats.FileFormat;
+import io.e3fx.keyspace.task.TaskReport;
 import io.e3fx.launcher.client.ApiVersion;
 import io.e3fx.launcher.client.Endpoint;
 import io.e3fx.testkit.TestCluster;

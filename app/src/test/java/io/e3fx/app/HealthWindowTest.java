@@ -7,12 +7,12 @@ import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.session.ClusterAccess;
 import io.e3fx.app.session.ConnectionCheck;
 import io.e3fx.app.session.ConnectionFinding;
-import io.e3fx.app.session.KeyAccess;
-import io.e3fx.app.session.Problem;
-import io.e3fx.app.session.ReadResult;
 import io.e3fx.app.session.WriteCaution;
 import io.e3fx.launcher.client.ApiVersion;
+import io.e3fx.launcher.client.EtcdException;
+import io.e3fx.launcher.client.EtcdException.Reason;
 import io.e3fx.launcher.client.Key;
+import io.e3fx.launcher.client.KeyAccess;
 import io.e3fx.node.v3.Alarm;
 import io.e3fx.testkit.MemberFlags;
 import java.time.Duration;
@@ -31,7 +31,7 @@ class HealthWindowTest extends KitWindow {
 
         driver.robot().interact(() -> wiring.window().openRemote(access));
         KeyAccess keys = driver.workspace().cluster().access();
-        Future<ReadResult> forPlans = kit.clock().submit(() -> keys.read(Key.of("/app/who")));
+        Future<KeyAccess.Lookup> forPlans = kit.clock().submit(() -> keys.read(Key.of("/app/who")));
         var check = kit.clock().submit(new ConnectionCheck(access, kit.clock(), _ -> {})::run);
         driver.advance(Duration.ofSeconds(20));
         assertThat(check.resultNow().failure()).contains(new ConnectionFinding.NoQuorum());
@@ -41,10 +41,10 @@ class HealthWindowTest extends KitWindow {
         driver.expect("the value", () -> driver.value().equals("old"));
         driver.robot().interact(() -> driver.workspace().run(AppCommand.DELETE));
         driver.expect("the denial", () -> driver.showsToast("own data is read-only"));
-        assertThat(forPlans.resultNow())
+        assertThat(forPlans.exceptionNow())
                 .isInstanceOfSatisfying(
-                        ReadResult.Failed.class,
-                        failed -> assertThat(failed.problem()).isInstanceOf(Problem.NoQuorum.class));
+                        EtcdException.class,
+                        failure -> assertThat(failure.reason()).isEqualTo(Reason.NO_QUORUM));
 
         cluster.member("m2").start();
         driver.advance(Duration.ofSeconds(3));

@@ -13,12 +13,12 @@ import io.e3fx.app.session.ClusterView;
 import io.e3fx.app.session.MemberView;
 import io.e3fx.app.session.Session;
 import io.e3fx.app.session.WatchUpdate;
-import io.e3fx.app.session.WriteResult;
 import io.e3fx.launcher.client.ApiVersion;
 import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.Endpoint;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.Ttl;
+import io.e3fx.launcher.client.WriteOutcome;
 import io.e3fx.launcher.client.v2.V2Client;
 import io.e3fx.launcher.cluster.Order;
 import io.e3fx.testkit.TestCluster;
@@ -188,7 +188,7 @@ class LocalFaultsTest extends KitWindow {
             driver.advance(Duration.ofSeconds(2));
             driver.expect("m2 is down", () -> driver.count(".member-chip.down") == 1);
             assertThat(session.keys().create(Key.of("/config/after"), Bytes.of("1"), Ttl.NONE))
-                    .isInstanceOf(WriteResult.Done.class);
+                    .isInstanceOf(WriteOutcome.Applied.class);
             driver.expect(
                     "its watch continues elsewhere",
                     () -> updates.stream()

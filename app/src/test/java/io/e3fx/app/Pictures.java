@@ -17,7 +17,6 @@ import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.page.ToolPanes;
 import io.e3fx.app.requests.RequestsTool;
 import io.e3fx.app.search.SearchTool;
-import io.e3fx.app.session.WriteResult;
 import io.e3fx.app.shell.Settings;
 import io.e3fx.app.shell.Workspace;
 import io.e3fx.launcher.client.AccountChange;
@@ -28,6 +27,7 @@ import io.e3fx.launcher.client.KeyNode;
 import io.e3fx.launcher.client.Permission;
 import io.e3fx.launcher.client.Ttl;
 import io.e3fx.launcher.client.Write;
+import io.e3fx.launcher.client.WriteOutcome;
 import io.e3fx.launcher.cluster.Order;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -158,7 +158,7 @@ class Pictures {
                     .cluster()
                     .session()
                     .keys()
-                    .write(new Write.Set(Key.of("/metrics/worker-" + i % 20), Bytes.of("x".repeat(500)), Ttl.NONE));
+                    .write(Write.put(Key.of("/metrics/worker-" + i % 20), Bytes.of("x".repeat(500)), Ttl.NONE));
             Frames.await(3);
         }
     }
@@ -344,9 +344,9 @@ class Pictures {
 
     private void leases() throws Exception {
         for (int i = 1; i <= 4; i++) {
-            write(new Write.Set(Key.of("/sessions/worker-" + i), Bytes.of("at work"), new Ttl.Seconds(i * 100)));
+            write(Write.put(Key.of("/sessions/worker-" + i), Bytes.of("at work"), new Ttl.Seconds(i * 100)));
         }
-        write(new Write.Delete(Key.of("/sessions/worker-4")));
+        write(Write.delete(Key.of("/sessions/worker-4")));
         show("/sessions/worker-2");
         dialog("history", AppCommand.HISTORY);
         dialog("deleted", AppCommand.DELETED);
@@ -363,17 +363,16 @@ class Pictures {
 
     private void accounts() throws Exception {
         Permission jobs = new Permission(new Permission.Keys.Prefix(Bytes.of("/jobs/")), Permission.Access.READ_WRITE);
-        assertThat(driver.workspace()
-                        .cluster()
-                        .session()
-                        .accounts()
-                        .orElseThrow()
-                        .apply(List.of(
-                                new AccountChange.AddRole("operators"),
-                                new AccountChange.Allow("operators", jobs),
-                                new AccountChange.AddUser(new Credentials("ann", "secret")),
-                                new AccountChange.GrantRole("ann", "operators"))))
-                .isEmpty();
+        driver.workspace()
+                .cluster()
+                .session()
+                .accounts()
+                .orElseThrow()
+                .apply(List.of(
+                        new AccountChange.AddRole("operators"),
+                        new AccountChange.Allow("operators", jobs),
+                        new AccountChange.AddUser(new Credentials("ann", "secret")),
+                        new AccountChange.GrantRole("ann", "operators")));
         run(AccountsTool.OPEN);
         driver.await("the user", () -> driver.shows("ann"));
         driver.robot().clickOn("ann");
@@ -489,7 +488,7 @@ class Pictures {
     }
 
     private void write(Write write) {
-        assertThat(driver.workspace().cluster().access().write(write)).isInstanceOf(WriteResult.Done.class);
+        assertThat(driver.workspace().cluster().access().write(write)).isInstanceOf(WriteOutcome.Applied.class);
     }
 
     private String value() {

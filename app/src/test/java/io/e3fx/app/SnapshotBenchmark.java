@@ -3,8 +3,8 @@ package io.e3fx.app;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
-import io.e3fx.app.session.ReadResult;
 import io.e3fx.app.session.SnapshotSession;
+import io.e3fx.launcher.client.EtcdException;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
 import io.e3fx.launcher.client.Listing;
@@ -146,13 +146,13 @@ class SnapshotBenchmark {
 
         private Browse() {}
 
-        public static void main(String[] arguments) throws IOException, InterruptedException {
+        public static void main(String[] arguments) throws IOException, EtcdException, InterruptedException {
             long began = System.nanoTime();
             try (SnapshotSession session =
                     SnapshotSession.open(Path.of(arguments[0]), Key.SLASH, Scheduler.SYSTEM, _ -> {})) {
                 double opened = secondsSince(began);
                 for (Key path : List.of(Key.ROOT, Key.of("/services"), Key.of("/services/group-0"), Key.of(key(0)))) {
-                    assertThat(session.keys().list(path, new Children())).isInstanceOf(ReadResult.Found.class);
+                    assertThat(session.keys().list(path, new Children()).node()).isPresent();
                 }
                 double listed = secondsSince(began);
                 assertThat(session.summary().keyCount()).isEqualTo(KEYS);

@@ -30,6 +30,7 @@ import io.e3fx.launcher.client.UnavailableException;
 import io.e3fx.launcher.client.Write;
 import io.e3fx.launcher.client.connect.ClusterClients;
 import io.e3fx.launcher.client.tls.TlsFiles;
+import io.e3fx.testkit.Writes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -191,7 +192,7 @@ class SshTunnelIT {
         try (var _ = tunnel.hold();
                 ClusterClient client = client(api, "http://etcd.invalid:" + plain.port(), resolving)) {
             assertThat(tunnel.open()).isEmpty();
-            var _ = client.write(create("/through/a"));
+            var _ = Writes.applied(client, create("/through/a"));
             assertThat(client.exists(Key.of("/through")).value()).isTrue();
         }
     }
@@ -206,7 +207,8 @@ class SshTunnelIT {
             assertThat(tunnel.open().map(SshFailure::kind)).contains(SshFailure.Kind.CANCELLED);
             for (String url : List.of(plain.url(), secure.url())) {
                 try (ClusterClient client = client(api, url, tunnel)) {
-                    assertThatThrownBy(() -> client.write(create("/direct"))).isInstanceOf(UnavailableException.class);
+                    assertThatThrownBy(() -> Writes.applied(client, create("/direct")))
+                            .isInstanceOf(UnavailableException.class);
                 }
             }
             assertThat(prompts).hasSize(1);
@@ -316,7 +318,7 @@ class SshTunnelIT {
     }
 
     private static Write create(String key) {
-        return new Write.Create(Key.of(key), Bytes.of("1"), new Ttl.Seconds(600));
+        return Write.create(Key.of(key), Bytes.of("1"), new Ttl.Seconds(600));
     }
 
     private static CheckResult check(ClusterAccess access) throws InterruptedException {

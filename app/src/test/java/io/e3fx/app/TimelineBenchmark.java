@@ -19,6 +19,7 @@ import io.e3fx.launcher.cluster.ClusterSpec;
 import io.e3fx.launcher.cluster.LocalCluster;
 import io.e3fx.launcher.cluster.NodeRuntime;
 import io.e3fx.testkit.FreePorts;
+import io.e3fx.testkit.Writes;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -163,8 +164,9 @@ class TimelineBenchmark {
                         return true;
                     }
                     TimeUnit.NANOSECONDS.sleep(dueNanos - System.nanoTime());
-                    client.write(
-                            new Write.Set(Key.of("/load/key" + number % KEYS), Bytes.of("value " + number), Ttl.NONE));
+                    Writes.applied(
+                            client,
+                            Write.put(Key.of("/load/key" + number % KEYS), Bytes.of("value " + number), Ttl.NONE));
                     written.incrementAndGet();
                 }
             };

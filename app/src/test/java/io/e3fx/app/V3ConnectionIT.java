@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.e3fx.app.operations.OperationLimits;
 import io.e3fx.app.session.AddressMap;
 import io.e3fx.app.session.CheckResult;
 import io.e3fx.app.session.CheckStep;
@@ -13,18 +12,19 @@ import io.e3fx.app.session.ClusterAccess;
 import io.e3fx.app.session.ClusterView;
 import io.e3fx.app.session.ConnectionCheck;
 import io.e3fx.app.session.ConnectionFinding;
-import io.e3fx.app.session.ReadResult;
 import io.e3fx.app.session.Session;
-import io.e3fx.app.session.SubtreeReader;
 import io.e3fx.app.session.WatchUpdate;
+import io.e3fx.keyspace.plan.OperationLimits;
 import io.e3fx.launcher.client.ApiVersion;
 import io.e3fx.launcher.client.ClientLimits;
 import io.e3fx.launcher.client.ClientOptions;
 import io.e3fx.launcher.client.Credentials;
 import io.e3fx.launcher.client.Endpoint;
+import io.e3fx.launcher.client.EtcdException;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
 import io.e3fx.launcher.client.Maintenance;
+import io.e3fx.launcher.client.Subtree;
 import io.e3fx.launcher.client.UnavailableException;
 import io.e3fx.launcher.client.WatchStream;
 import io.e3fx.launcher.client.tls.TlsFiles;
@@ -190,7 +190,7 @@ class V3ConnectionIT {
         Session session = open(ClusterAccess.of(Endpoint.parseList(proxy.url()))
                 .with(ApiVersion.V3)
                 .startingAt(Key.of("/a")));
-        assertThat(session.keys().read(Key.of("/a"))).isInstanceOf(ReadResult.Found.class);
+        assertThat(session.keys().read(Key.of("/a")).node()).isPresent();
         session.start();
         next(WatchUpdate.Live.class);
         return proxy;
@@ -291,18 +291,14 @@ class V3ConnectionIT {
         assertThat(result.step(CheckStep.AUTH)).as("%s", result).containsInstanceOf(CheckResult.Step.Passed.class);
     }
 
-    private static List<String> keys(Session session) {
+    private static List<String> keys(Session session) throws EtcdException, InterruptedException {
         // Refresh begins with a listing of the top directory.
-        assertThat(session.keys().read(Key.ROOT)).isInstanceOf(ReadResult.Found.class);
-        var read = new SubtreeReader(session.keys(), OperationLimits.defaults().planned())
-                .read(Key.ROOT, () -> false, _ -> {});
-        return ((SubtreeReader.Result.Read) read)
-                .subtree().nodes().stream()
-                        .filter(node -> !node.isDirectory())
-                        .map(KeyNode::key)
-                        .sorted()
-                        .map(Key::toString)
-                        .toList();
+        assertThat(session.keys().read(Key.ROOT).node()).isPresent();
+        return Subtree.read(session.keys(), Key.ROOT, OperationLimits.defaults().planned(), _ -> {}).nodes().stream()
+                .map(KeyNode::key)
+                .sorted()
+                .map(Key::toString)
+                .toList();
     }
 
     private <T> T next(Class<T> type) throws InterruptedException {

@@ -1,8 +1,9 @@
 package io.e3fx.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.e3fx.app.operations.OperationLimits;
 import io.e3fx.app.session.CheckResult;
 import io.e3fx.app.session.CheckStep;
 import io.e3fx.app.session.ClusterAccess;
@@ -10,26 +11,26 @@ import io.e3fx.app.session.ClusterView;
 import io.e3fx.app.session.ConnectionCheck;
 import io.e3fx.app.session.KubernetesGuard;
 import io.e3fx.app.session.LoggedRequest;
-import io.e3fx.app.session.Problem;
 import io.e3fx.app.session.Queues;
-import io.e3fx.app.session.ReadResult;
 import io.e3fx.app.session.Session;
-import io.e3fx.app.session.SubtreeReader;
 import io.e3fx.app.session.WatchUpdate;
-import io.e3fx.app.session.WriteResult;
+import io.e3fx.keyspace.plan.OperationLimits;
 import io.e3fx.launcher.client.AccountChange;
 import io.e3fx.launcher.client.Accounts;
 import io.e3fx.launcher.client.ApiVersion;
 import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.Credentials;
 import io.e3fx.launcher.client.Endpoint;
-import io.e3fx.launcher.client.ErrorCode;
+import io.e3fx.launcher.client.EtcdException;
+import io.e3fx.launcher.client.EtcdException.Reason;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
 import io.e3fx.launcher.client.Permission;
+import io.e3fx.launcher.client.Subtree;
 import io.e3fx.launcher.client.Ttl;
 import io.e3fx.launcher.client.WritableKeys;
 import io.e3fx.launcher.client.Write;
+import io.e3fx.launcher.client.WriteOutcome;
 import io.e3fx.testkit.TestCluster;
 import io.e3fx.testkit.TestKit;
 import java.time.Duration;
@@ -66,8 +67,8 @@ class V3ConnectionTest {
                 .with(ApiVersion.V3);
         assertPassesTheCheck(access);
         Session session = open(access);
-        assertThat(session.keys().write(new Write.Set(Key.of("/a"), Bytes.of("1"), Ttl.NONE)))
-                .isInstanceOf(WriteResult.Done.class);
+        assertThat(session.keys().write(Write.put(Key.of("/a"), Bytes.of("1"), Ttl.NONE)))
+                .isInstanceOf(WriteOutcome.Applied.class);
         session.start();
         assertThat(next(WatchUpdate.Live.class).endpoint()).isEqualTo(voter);
     }
@@ -124,11 +125,11 @@ class V3ConnectionTest {
         Session session = openAs(PASSWORD);
         next(WatchUpdate.Live.class);
         assertThat(keys(session)).containsExactly("/a/k");
-        assertThat(session.keys().read(Key.of("/a/none"))).isInstanceOf(ReadResult.Missing.class);
-        assertThat(session.keys().read(Key.of("/b/k")) instanceof ReadResult.Failed(Problem.Refused(var error))
-                        && error.is(ErrorCode.UNAUTHORIZED))
-                .as("permission denied")
-                .isTrue();
+        assertThat(session.keys().read(Key.of("/a/none")).node()).isEmpty();
+        assertThatThrownBy(() -> session.keys().read(Key.of("/b/k")))
+                .isInstanceOfSatisfying(
+                        EtcdException.class,
+                        failure -> assertThat(failure.reason()).isEqualTo(Reason.PERMISSION_DENIED));
 
         apply(new AccountChange.Allow("u", reading("/b/")));
         apply(new AccountChange.Forbid("u", reading("/a/")));
@@ -147,7 +148,7 @@ class V3ConnectionTest {
         apply(new AccountChange.Allow("u", reading("/b/")));
         // Setting a password invalidates the user's tokens.
         apply(new AccountChange.SetPassword(new Credentials("u", PASSWORD)));
-        assertThat(session.keys().read(Key.of("/a/k"))).isInstanceOf(ReadResult.Found.class);
+        assertThat(session.keys().read(Key.of("/a/k")).node()).isPresent();
 
         assertThat(keys(session)).containsExactly("/a/k", "/b/k");
 
@@ -165,19 +166,19 @@ class V3ConnectionTest {
         assertThat(keys(session)).contains("/registry/pods/a");
 
         apply(new AccountChange.Forbid("u", reading("/registry/")));
-        KubernetesGuard guard = new KubernetesGuard(session.keys().revisions(), () -> {});
-        assertThat(guard.check(List.of(), List.of())).isPresent();
+        KubernetesGuard guard = new KubernetesGuard(session.sampler(), () -> {});
+        assertThatThrownBy(() -> guard.check(List.of(), List.of())).isInstanceOf(EtcdException.class);
 
         apply(new AccountChange.Allow("u", reading("/registry/")));
-        assertThat(guard.check(List.of(), List.of())).isPresent();
+        assertThatThrownBy(() -> guard.check(List.of(), List.of())).isInstanceOf(EtcdException.class);
         assertThat(guard.state()).isEqualTo(KubernetesGuard.State.GUARDING);
     }
 
     @Test
     void aUserWithoutAPermissionForKubernetesKeysMayWrite() throws Exception {
-        assertThat(new KubernetesGuard(openAs(PASSWORD).keys().revisions(), () -> {})
-                        .check(List.of(Key.of("/b/k")), List.of()))
-                .isEmpty();
+        assertThatNoException()
+                .isThrownBy(() -> new KubernetesGuard(openAs(PASSWORD).sampler(), () -> {})
+                        .check(List.of(Key.of("/b/k")), List.of()));
     }
 
     @Test
@@ -187,7 +188,7 @@ class V3ConnectionTest {
         assertThat(next(WatchUpdate.Stale.class).problem().needsLogin()).isTrue();
         for (int round = 0; round < 3; round++) {
             assertThat(Queues.take(kit, views).members()).isEmpty();
-            assertThat(session.keys().read(Key.of("/a/k"))).isInstanceOf(ReadResult.Failed.class);
+            assertThatThrownBy(() -> session.keys().read(Key.of("/a/k"))).isInstanceOf(EtcdException.class);
         }
 
         assertThat(requests).as("one login each for actions and polls").hasSize(2);
@@ -199,18 +200,14 @@ class V3ConnectionTest {
         assertThat(result.step(CheckStep.AUTH)).as("%s", result).containsInstanceOf(CheckResult.Step.Passed.class);
     }
 
-    private static List<String> keys(Session session) {
+    private static List<String> keys(Session session) throws EtcdException, InterruptedException {
         // Refresh begins with a listing of the top directory.
-        assertThat(session.keys().read(Key.ROOT)).isInstanceOf(ReadResult.Found.class);
-        var read = new SubtreeReader(session.keys(), OperationLimits.defaults().planned())
-                .read(Key.ROOT, () -> false, _ -> {});
-        return ((SubtreeReader.Result.Read) read)
-                .subtree().nodes().stream()
-                        .filter(node -> !node.isDirectory())
-                        .map(KeyNode::key)
-                        .sorted()
-                        .map(Key::toString)
-                        .toList();
+        assertThat(session.keys().read(Key.ROOT).node()).isPresent();
+        return Subtree.read(session.keys(), Key.ROOT, OperationLimits.defaults().planned(), _ -> {}).nodes().stream()
+                .map(KeyNode::key)
+                .sorted()
+                .map(Key::toString)
+                .toList();
     }
 
     private <T> T next(Class<T> type) throws InterruptedException {

@@ -15,6 +15,7 @@ import io.e3fx.launcher.client.Ttl;
 import io.e3fx.launcher.client.Write;
 import io.e3fx.launcher.client.v2.V2Client;
 import io.e3fx.launcher.client.v3.V3Client;
+import io.e3fx.testkit.Writes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -150,7 +151,7 @@ class WindowBenchmark {
                 storm);
         began = System.nanoTime();
         String last = "the last of " + what;
-        client.write(new Write.Set(Key.of(key(KEYS / 2)), Bytes.of(last), Ttl.NONE));
+        Writes.applied(client, Write.put(Key.of(key(KEYS / 2)), Bytes.of(last), Ttl.NONE));
         driver.reveal(key(KEYS / 2));
         driver.await("the last change", LONG, () -> value().equals(last));
         System.out.printf("  the last change is seen after %.0f ms%n", (System.nanoTime() - began) / 1e6);
@@ -215,12 +216,9 @@ class WindowBenchmark {
     private boolean set(int number) {
         try {
             String value = "value " + number + " of a key as people have them";
-            client.write(new Write.Set(Key.of(key((int) (number * 7919L % KEYS))), Bytes.of(value), Ttl.NONE));
+            Writes.applied(client, Write.put(Key.of(key((int) (number * 7919L % KEYS))), Bytes.of(value), Ttl.NONE));
             return true;
         } catch (EtcdException e) {
-            return false;
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
             return false;
         }
     }

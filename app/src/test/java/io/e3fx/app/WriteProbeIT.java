@@ -6,17 +6,16 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.e3fx.app.session.AddressMap;
 import io.e3fx.app.session.ClusterAccess;
 import io.e3fx.app.session.LoggedRequest;
-import io.e3fx.app.session.Problem;
-import io.e3fx.app.session.Result;
 import io.e3fx.app.session.Session;
 import io.e3fx.app.session.WriteCaution;
 import io.e3fx.launcher.client.ApiVersion;
 import io.e3fx.launcher.client.ClientOptions;
 import io.e3fx.launcher.client.Credentials;
 import io.e3fx.launcher.client.Endpoint;
-import io.e3fx.launcher.client.ErrorCode;
-import io.e3fx.launcher.client.EtcdError;
+import io.e3fx.launcher.client.EtcdException;
+import io.e3fx.launcher.client.EtcdException.Reason;
 import io.e3fx.launcher.client.MemberStats;
+import io.e3fx.launcher.client.RefusedException;
 import io.e3fx.launcher.client.Reply;
 import io.e3fx.launcher.client.v3.V3Client;
 import io.e3fx.launcher.client.v3.V3Method;
@@ -66,8 +65,8 @@ class WriteProbeIT {
 
             long before = root.stats().raftIndex().orElseThrow();
             assertThat(probe(anonymous.with(WriteCaution.READ_ONLY)))
-                    .allMatch(result -> result instanceof Result.Failed<Duration>(Problem.Refused(EtcdError error))
-                            && error.is(ErrorCode.READ_ONLY));
+                    .hasSize(PROBES)
+                    .allMatch(failure -> failure.is(Reason.READ_ONLY));
             assertThat(root.stats().raftIndex()).hasValue(before);
 
             for (String command : List.of(
@@ -105,7 +104,7 @@ class WriteProbeIT {
 
     private static void assertCommits(ClusterAccess access, V3Client root) throws Exception {
         Reply<MemberStats> before = root.stats();
-        assertThat(probe(access)).allMatch(Result.Done.class::isInstance);
+        assertThat(probe(access)).isEmpty();
         Reply<MemberStats> after = root.stats();
 
         assertThat(after.raftIndex().orElseThrow())
@@ -113,34 +112,37 @@ class WriteProbeIT {
         assertThat(after.etcdIndex()).isEqualTo(before.etcdIndex());
     }
 
-    private static List<Result<Duration>> probe(ClusterAccess access) throws Exception {
+    /** Returns the failures. */
+    private static List<EtcdException> probe(ClusterAccess access) throws Exception {
         List<LoggedRequest> logged = new CopyOnWriteArrayList<>();
-        List<Result<Duration>> results = new ArrayList<>();
+        List<EtcdException> failures = new ArrayList<>();
         try (Session session = new Session(access, _ -> {}, _ -> {}, logged::add)) {
             session.start();
             WaitForAsyncUtils.waitFor(
                     60, TimeUnit.SECONDS, () -> session.clusterId().isPresent());
             for (int i = 0; i < PROBES; i++) {
-                results.add(sendUntilReached(session));
+                sendUntilReached(session).ifPresent(failures::add);
             }
         }
         assertThat(logged)
                 .noneMatch(request -> request.request().path().endsWith("/txn")
                         && !request.request().isRead());
-        return results;
+        return failures;
     }
 
     /** The probe's timeouts are too short for a loaded machine. */
-    private static Result<Duration> sendUntilReached(Session session) throws InterruptedException {
+    private static Optional<EtcdException> sendUntilReached(Session session) throws InterruptedException {
         long deadline = System.nanoTime() + Duration.ofSeconds(60).toNanos();
         while (true) {
-            Result<Duration> result = session.writeProbe()
-                    .orElseThrow()
-                    .send(session.access().endpoints().getFirst());
-            if (!(result instanceof Result.Failed<Duration>(Problem problem))
-                    || problem instanceof Problem.Refused
-                    || System.nanoTime() - deadline > 0) {
-                return result;
+            try {
+                var _ = session.writeProbe()
+                        .orElseThrow()
+                        .send(session.access().endpoints().getFirst());
+                return Optional.empty();
+            } catch (EtcdException failure) {
+                if (failure instanceof RefusedException || System.nanoTime() - deadline > 0) {
+                    return Optional.of(failure);
+                }
             }
         }
     }

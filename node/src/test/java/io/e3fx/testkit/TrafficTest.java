@@ -3,16 +3,19 @@ package io.e3fx.testkit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.protobuf.ByteString;
 import io.e3fx.launcher.client.ApiVersion;
-import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.ClientLimits;
 import io.e3fx.launcher.client.ClusterClient;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.OutcomeUnknownException;
-import io.e3fx.launcher.client.Ttl;
+import io.e3fx.launcher.client.Reply;
 import io.e3fx.launcher.client.UnavailableException;
-import io.e3fx.launcher.client.Write;
 import io.e3fx.launcher.client.connect.ClusterClients;
+import io.e3fx.launcher.client.v2.V2Client;
+import io.e3fx.launcher.client.v3.V3Client;
+import io.e3fx.launcher.client.v3.V3Method;
+import io.e3fx.messages.PutRequest;
 import java.util.concurrent.Future;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -22,8 +25,6 @@ import org.junit.jupiter.params.provider.EnumSource;
 @ParameterizedClass
 @EnumSource(ApiVersion.class)
 class TrafficTest {
-
-    private static final Write WRITE = new Write.Set(Key.of("/dir/key"), Bytes.of("value"), Ttl.NONE);
 
     @AutoClose
     private final TestKit kit = new TestKit();
@@ -38,7 +39,7 @@ class TrafficTest {
     @Test
     void holdsTheResponseOfAnAppliedWrite() throws Exception {
         Hold hold = cluster.traffic().holdNextResponse(SentRequest::isWrite);
-        Future<?> write = kit.clock().submit(() -> client.write(WRITE));
+        Future<?> write = kit.clock().submit(this::writeOnce);
 
         assertThat(isApplied()).isTrue();
         assertThat(write).isNotDone();
@@ -51,7 +52,7 @@ class TrafficTest {
     void appliesADelayedRequestAfterTheClientHasTimedOut() throws Exception {
         Hold hold = cluster.traffic().holdNextRequest(SentRequest::isWrite);
 
-        assertThatThrownBy(() -> client.write(WRITE)).isInstanceOf(OutcomeUnknownException.class);
+        assertThatThrownBy(this::writeOnce).isInstanceOf(OutcomeUnknownException.class);
         assertThat(kit.clock().since(0)).isEqualTo(ClientLimits.defaults().answerTimeout());
         assertThat(isApplied()).isFalse();
         hold.release();
@@ -64,11 +65,21 @@ class TrafficTest {
         cluster.traffic().dropNextRequest(SentRequest::isWrite);
         cluster.traffic().dropNextResponse(SentRequest::isWrite);
 
-        assertThatThrownBy(() -> client.write(WRITE)).isInstanceOf(UnavailableException.class);
-        assertThatThrownBy(() -> client.write(WRITE)).isInstanceOf(OutcomeUnknownException.class);
+        assertThatThrownBy(this::writeOnce).isInstanceOf(UnavailableException.class);
+        assertThatThrownBy(this::writeOnce).isInstanceOf(OutcomeUnknownException.class);
         assertThat(isApplied()).isFalse();
-        assertThatThrownBy(() -> client.write(WRITE)).isInstanceOf(OutcomeUnknownException.class);
+        assertThatThrownBy(this::writeOnce).isInstanceOf(OutcomeUnknownException.class);
         assertThat(isApplied()).isTrue();
+    }
+
+    /** Bypasses {@code keys()}, which would resolve an unknown outcome. */
+    private Reply<?> writeOnce() throws Exception {
+        PutRequest put = PutRequest.newBuilder()
+                .setKey(ByteString.copyFromUtf8("/dir/key"))
+                .build();
+        return client instanceof V3Client v3
+                ? v3.calls().ask(V3Method.PUT, put)
+                : ((V2Client) client).set("/dir/key", "value");
     }
 
     private boolean isApplied() throws Exception {

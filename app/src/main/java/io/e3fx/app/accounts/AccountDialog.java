@@ -5,11 +5,11 @@ import io.e3fx.app.accounts.AccountSelection.Action;
 import io.e3fx.app.fx.Nodes;
 import io.e3fx.app.fx.RequestDialog;
 import io.e3fx.app.page.Page;
-import io.e3fx.app.session.Problem;
 import io.e3fx.app.session.Trait;
 import io.e3fx.icons.Icon;
 import io.e3fx.launcher.client.Accounts;
-import io.e3fx.launcher.client.ErrorCode;
+import io.e3fx.launcher.client.EtcdException;
+import io.e3fx.launcher.client.EtcdException.Reason;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.Role;
 import io.e3fx.launcher.client.User;
@@ -156,7 +156,7 @@ final class AccountDialog extends RequestDialog {
                         .statusProperty()
                         .get()
                         .problem()
-                        .filter(Problem::mayNeedLogin)
+                        .filter(EtcdException::mayNeedLogin)
                         .map(problem -> problem.needsLogin() ? "problem.login" : "stale.denied.why")
                         .orElse("accounts.SIGN_IN.sentence"));
             case DISABLE, REMOVE_USER, SET_PASSWORD -> page.text("accounts." + kind + ".sentence", about);
@@ -202,21 +202,20 @@ final class AccountDialog extends RequestDialog {
             return;
         }
         action().setDisable(true);
-        Consumer<Optional<Problem>> answered = why -> why.ifPresentOrElse(problem -> refuse(sentence(problem)), () -> {
+        Runnable succeeded = () -> {
             close();
             done.accept(form);
-        });
+        };
+        Consumer<EtcdException> failed = failure -> refuse(sentence(failure));
         if (kind == Action.SIGN_IN) {
-            model.signIn(AccountsTool.as(page, form.credentials(), chosen), answered);
+            model.signIn(AccountsTool.as(page, form.credentials(), chosen), succeeded, failed);
         } else {
-            model.apply(form.changes(kind, chosen), answered);
+            model.apply(form.changes(kind, chosen), succeeded, failed);
         }
     }
 
-    private String sentence(Problem problem) {
-        return kind == Action.SIGN_IN
-                        && problem instanceof Problem.Refused(var error)
-                        && error.is(ErrorCode.UNAUTHORIZED)
+    private String sentence(EtcdException problem) {
+        return kind == Action.SIGN_IN && problem.is(Reason.PERMISSION_DENIED)
                 ? page.text("accounts.SIGN_IN.refused", name.getText().strip())
                 : page.context().sentences().apply(problem);
     }

@@ -6,10 +6,9 @@ import io.e3fx.app.fx.Latest;
 import io.e3fx.app.session.ClusterAccess;
 import io.e3fx.app.session.ClusterAccounts;
 import io.e3fx.app.session.Polling;
-import io.e3fx.app.session.Problem;
-import io.e3fx.app.session.Result;
 import io.e3fx.launcher.client.AccountChange;
 import io.e3fx.launcher.client.Accounts;
+import io.e3fx.launcher.client.EtcdException;
 import io.e3fx.launcher.client.Permission;
 import io.e3fx.launcher.client.User;
 import java.time.Duration;
@@ -29,7 +28,8 @@ public final class AccountsViewModel implements AutoCloseable {
     private final Background background;
     private final Latest reading;
     private final ReadOnlyObjectWrapper<AccountSelection> chosen;
-    private final ReadOnlyObjectWrapper<Optional<Problem>> problem = new ReadOnlyObjectWrapper<>(Optional.empty());
+    private final ReadOnlyObjectWrapper<Optional<EtcdException>> problem =
+            new ReadOnlyObjectWrapper<>(Optional.empty());
     private boolean isWatched;
 
     public AccountsViewModel(ClusterAccounts cluster, Background background) {
@@ -45,7 +45,7 @@ public final class AccountsViewModel implements AutoCloseable {
     }
 
     /** The failure of the last read, if any. */
-    ReadOnlyObjectProperty<Optional<Problem>> problemProperty() {
+    ReadOnlyObjectProperty<Optional<EtcdException>> problemProperty() {
         return problem.getReadOnlyProperty();
     }
 
@@ -83,27 +83,31 @@ public final class AccountsViewModel implements AutoCloseable {
         chosen.set(new AccountSelection(now.accounts(), now.asking(), now.isReadOnly(), now.user(), Optional.of(line)));
     }
 
-    /**
-     * Changes users and roles.
-     *
-     * @param done receives the failure, or empty on success
-     */
-    void apply(List<AccountChange> changes, Consumer<? super Optional<Problem>> done) {
-        var _ = background.runInterruptibly(() -> cluster.apply(changes), why -> {
-            done.accept(why);
-            if (isWatched) {
-                read(Duration.ZERO);
-            }
-        });
+    void apply(List<AccountChange> changes, Runnable done, Consumer<EtcdException> failed) {
+        var _ = background.request(
+                () -> {
+                    cluster.apply(changes);
+                    return true;
+                },
+                _ -> {
+                    done.run();
+                    read(Duration.ZERO);
+                },
+                failure -> {
+                    failed.accept(failure);
+                    read(Duration.ZERO);
+                });
     }
 
-    /**
-     * Checks whether the cluster accepts the credentials in {@code access}.
-     *
-     * @param done receives the failure, or empty on success
-     */
-    void signIn(ClusterAccess access, Consumer<? super Optional<Problem>> done) {
-        var _ = background.runInterruptibly(() -> ClusterAccounts.refusal(access), done);
+    /** Checks whether the cluster accepts the credentials in {@code access}. */
+    void signIn(ClusterAccess access, Runnable done, Consumer<EtcdException> failed) {
+        var _ = background.request(
+                () -> {
+                    ClusterAccounts.checkLogin(access);
+                    return true;
+                },
+                _ -> done.run(),
+                failed);
     }
 
     @Override
@@ -112,26 +116,24 @@ public final class AccountsViewModel implements AutoCloseable {
     }
 
     private void read(Duration pause) {
-        reading.run(pause, () -> Polling.read(cluster::read), this::show);
+        if (isWatched) {
+            reading.request(pause, () -> Polling.read(cluster::read), this::show, failure -> {
+                problem.set(Optional.of(failure));
+                read(PAUSE);
+            });
+        }
     }
 
-    private void show(Result<Accounts> result) {
-        switch (result) {
-            case Result.Done<Accounts>(Accounts accounts) -> {
-                problem.set(Optional.empty());
-                AccountSelection now = chosen.get();
-                chosen.set(new AccountSelection(
-                        Optional.of(accounts),
-                        now.asking(),
-                        now.isReadOnly(),
-                        now.user().flatMap(user -> accounts.user(user.name())),
-                        now.line().flatMap(line -> same(line, accounts))));
-            }
-            case Result.Failed<Accounts>(Problem why) -> problem.set(Optional.of(why));
-        }
-        if (isWatched) {
-            read(PAUSE);
-        }
+    private void show(Accounts accounts) {
+        problem.set(Optional.empty());
+        AccountSelection now = chosen.get();
+        chosen.set(new AccountSelection(
+                Optional.of(accounts),
+                now.asking(),
+                now.isReadOnly(),
+                now.user().flatMap(user -> accounts.user(user.name())),
+                now.line().flatMap(line -> same(line, accounts))));
+        read(PAUSE);
     }
 
     /** Finds the row with the same role and keys, or else the role's first row. */

@@ -3,6 +3,15 @@ package io.e3fx.app.changes;
 import io.e3fx.app.fx.Texts;
 import io.e3fx.app.session.ProblemTexts;
 import io.e3fx.icons.Icon;
+import io.e3fx.keyspace.task.KeyTally;
+import io.e3fx.keyspace.task.TaskFailure;
+import io.e3fx.keyspace.task.TaskLabel;
+import io.e3fx.keyspace.task.TaskReport;
+import io.e3fx.keyspace.task.UndoRefusal;
+import io.e3fx.keyspace.undo.Change;
+import io.e3fx.keyspace.undo.JournalEntry;
+import io.e3fx.launcher.client.ClientException;
+import io.e3fx.launcher.client.EtcdException;
 
 /** Localized descriptions of changes, tasks and failures. Immutable. */
 public final class ChangeTexts {
@@ -74,7 +83,8 @@ public final class ChangeTexts {
             case TaskFailure.LostBytes _ -> texts.get("ttl.lost");
             case TaskFailure.Impossible(var _, UndoRefusal obstacle) -> texts.get("obstacle." + obstacle);
             case TaskFailure.Failed(var _, var problem) -> sentences.apply(problem);
-            case TaskFailure.Unknown _ -> sentences.apply(new io.e3fx.app.session.Problem.Unknown(""));
+            case TaskFailure.Unknown _ ->
+                sentences.apply(new ClientException(EtcdException.Reason.OUTCOME_UNKNOWN, ""));
         };
     }
 

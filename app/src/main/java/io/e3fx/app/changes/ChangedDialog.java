@@ -6,6 +6,7 @@ import io.e3fx.app.fx.RequestDialog;
 import io.e3fx.app.fx.Texts;
 import io.e3fx.app.page.PageContext;
 import io.e3fx.icons.Icon;
+import io.e3fx.keyspace.task.TaskFailure;
 import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.KeyNode;
 import java.util.Optional;

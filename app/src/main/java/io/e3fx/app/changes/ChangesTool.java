@@ -1,6 +1,5 @@
 package io.e3fx.app.changes;
 
-import io.e3fx.app.changes.Journal.Direction;
 import io.e3fx.app.compare.ComparisonView;
 import io.e3fx.app.fx.Subscriptions;
 import io.e3fx.app.page.AppCommand;
@@ -13,6 +12,7 @@ import io.e3fx.app.page.ToolPanes;
 import io.e3fx.app.terminal.RequestText.Program;
 import io.e3fx.app.text.UndoableText;
 import io.e3fx.icons.Icon;
+import io.e3fx.keyspace.undo.Journal.Direction;
 import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.Write;

@@ -1,7 +1,6 @@
 package io.e3fx.app.changes;
 
 import atlantafx.base.theme.Styles;
-import io.e3fx.app.changes.Journal.Direction;
 import io.e3fx.app.compare.ComparisonView;
 import io.e3fx.app.fx.Columns;
 import io.e3fx.app.fx.EmptyState;
@@ -10,6 +9,9 @@ import io.e3fx.app.fx.Subscriptions;
 import io.e3fx.app.fx.Texts;
 import io.e3fx.icons.Icon;
 import io.e3fx.icons.IconView;
+import io.e3fx.keyspace.undo.Journal;
+import io.e3fx.keyspace.undo.Journal.Direction;
+import io.e3fx.keyspace.undo.JournalEntry;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.List;

@@ -1,10 +1,19 @@
 package io.e3fx.app.changes;
 
-import io.e3fx.app.changes.Journal.Direction;
 import io.e3fx.app.fx.Background;
-import io.e3fx.app.session.KeyAccess;
+import io.e3fx.keyspace.task.TaskLabel;
+import io.e3fx.keyspace.task.TaskReport;
+import io.e3fx.keyspace.undo.Journal;
+import io.e3fx.keyspace.undo.Journal.Direction;
+import io.e3fx.keyspace.undo.JournalEntry;
+import io.e3fx.keyspace.undo.JournalKeeper;
+import io.e3fx.keyspace.undo.JournalLimits;
+import io.e3fx.keyspace.undo.JournaledKeys;
+import io.e3fx.keyspace.undo.OwnWrites;
+import io.e3fx.keyspace.undo.UndoRun;
 import io.e3fx.launcher.client.Event;
 import io.e3fx.launcher.client.Key;
+import io.e3fx.launcher.client.KeyAccess;
 import io.e3fx.launcher.client.Scheduler;
 import java.util.List;
 import java.util.Optional;

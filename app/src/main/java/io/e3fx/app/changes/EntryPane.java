@@ -9,6 +9,8 @@ import io.e3fx.app.fx.Texts;
 import io.e3fx.app.terminal.RequestText.Program;
 import io.e3fx.icons.Icon;
 import io.e3fx.icons.IconView;
+import io.e3fx.keyspace.undo.Change;
+import io.e3fx.keyspace.undo.JournalEntry;
 import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;

@@ -1,5 +1,7 @@
 package io.e3fx.app.changes;
 
+import io.e3fx.keyspace.task.TaskLabel;
+import io.e3fx.keyspace.task.TaskReport;
 import java.time.Instant;
 
 /**

@@ -7,6 +7,8 @@ import io.e3fx.app.fx.Shortcuts;
 import io.e3fx.app.fx.Subscriptions;
 import io.e3fx.icons.Icon;
 import io.e3fx.icons.IconView;
+import io.e3fx.keyspace.task.TaskFailure;
+import io.e3fx.keyspace.task.TaskReport;
 import java.util.Optional;
 import javafx.collections.ListChangeListener;
 import javafx.geometry.Pos;

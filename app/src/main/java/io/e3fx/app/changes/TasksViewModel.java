@@ -2,6 +2,9 @@ package io.e3fx.app.changes;
 
 import io.e3fx.app.changes.Task.State;
 import io.e3fx.app.fx.Background;
+import io.e3fx.keyspace.task.Job;
+import io.e3fx.keyspace.task.TaskLabel;
+import io.e3fx.keyspace.task.TaskReport;
 import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.Map;

@@ -1,8 +1,13 @@
 package io.e3fx.app.changes;
 
-import io.e3fx.app.changes.Journal.Direction;
-import io.e3fx.app.changes.TaskLabel.Activity;
 import io.e3fx.app.page.Page;
+import io.e3fx.keyspace.task.TaskFailure;
+import io.e3fx.keyspace.task.TaskLabel;
+import io.e3fx.keyspace.task.TaskLabel.Activity;
+import io.e3fx.keyspace.task.TaskReport;
+import io.e3fx.keyspace.undo.Journal.Direction;
+import io.e3fx.keyspace.undo.JournalEntry;
+import io.e3fx.keyspace.undo.UndoRun;
 import io.e3fx.launcher.client.Key;
 import java.util.List;
 

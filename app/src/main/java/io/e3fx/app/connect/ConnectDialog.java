@@ -7,10 +7,10 @@ import io.e3fx.app.fx.Nodes;
 import io.e3fx.app.fx.Subscriptions;
 import io.e3fx.app.fx.Texts;
 import io.e3fx.app.session.ClusterAccess;
-import io.e3fx.app.session.Problem;
 import io.e3fx.app.ssh.SshTunnels;
 import io.e3fx.icons.Icon;
 import io.e3fx.launcher.client.Environment;
+import io.e3fx.launcher.client.EtcdException;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -59,7 +59,7 @@ public final class ConnectDialog {
             Environment environment,
             SshTunnels tunnels,
             Texts texts,
-            Function<? super Problem, String> sentences,
+            Function<? super EtcdException, String> sentences,
             Actions actions) {
         this.texts = texts;
         this.actions = actions;

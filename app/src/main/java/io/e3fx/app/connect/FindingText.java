@@ -2,8 +2,8 @@ package io.e3fx.app.connect;
 
 import io.e3fx.app.fx.Texts;
 import io.e3fx.app.session.ConnectionFinding;
-import io.e3fx.app.session.Problem;
 import io.e3fx.app.ssh.SshFailure;
+import io.e3fx.launcher.client.EtcdException;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.time.format.FormatStyle;
@@ -17,9 +17,9 @@ final class FindingText {
             DateTimeFormatter.ofLocalizedDate(FormatStyle.MEDIUM).withZone(ZoneId.systemDefault());
 
     private final Texts texts;
-    private final Function<? super Problem, String> sentences;
+    private final Function<? super EtcdException, String> sentences;
 
-    FindingText(Texts texts, Function<? super Problem, String> sentences) {
+    FindingText(Texts texts, Function<? super EtcdException, String> sentences) {
         this.texts = texts;
         this.sentences = sentences;
     }

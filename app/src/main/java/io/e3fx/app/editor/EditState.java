@@ -1,10 +1,12 @@
 package io.e3fx.app.editor;
 
 import io.e3fx.app.formats.ValueWarning;
-import io.e3fx.app.session.Problem;
+import io.e3fx.app.v2.ConflictText;
 import io.e3fx.launcher.client.Bytes;
+import io.e3fx.launcher.client.EtcdException;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
+import io.e3fx.launcher.client.WriteOutcome;
 import java.util.Optional;
 
 /**
@@ -26,7 +28,7 @@ public sealed interface EditState {
      */
     record Gone(Key key, Theirs.Removal how) implements EditState {}
 
-    record Unreadable(Key key, Problem problem) implements EditState {}
+    record Unreadable(Key key, EtcdException problem) implements EditState {}
 
     /**
      * The server's version of a key or directory is shown.
@@ -119,7 +121,10 @@ public sealed interface EditState {
         record Renewed() implements Note {}
 
         /** The save was definitely not applied. */
-        record Failed(Problem problem) implements Note {}
+        record Failed(EtcdException problem) implements Note {}
+
+        /** A conflict that is shown as a failed save. */
+        record GuardFailed(ConflictText text) implements Note {}
 
         /** The save got no response, and the new value is not visible on the server so far. */
         record Unknown(String details) implements Note {}
@@ -143,7 +148,7 @@ public sealed interface EditState {
         record NotThere(Key key) implements Input {}
 
         /** The key could not be read. */
-        record NotRead(Key key, Problem problem) implements Input {}
+        record NotRead(Key key, EtcdException problem) implements Input {}
 
         /** Editing begins. */
         record Begin() implements Input {}
@@ -163,17 +168,12 @@ public sealed interface EditState {
         /** The user asked to recreate the removed key from the draft. */
         record CreateAgain() implements Input {}
 
-        /** The draft was saved. */
-        record Saved(KeyNode node) implements Input {}
-
-        /** The save was rejected because the key has changed since it was read. */
-        record Refused() implements Input {}
-
-        /** The save was definitely not applied. */
-        record NotSaved(Problem problem) implements Input {}
-
-        /** The save was sent but got no response. */
-        record Unanswered(String details) implements Input {}
+        /** The save has completed. */
+        record Written(WriteOutcome outcome, Optional<ConflictText> conflictText) implements Input {
+            public Written(WriteOutcome outcome) {
+                this(outcome, Optional.empty());
+            }
+        }
 
         /** The watch reported a new version of the key. */
         record ServerChanged(KeyNode node) implements Input {}

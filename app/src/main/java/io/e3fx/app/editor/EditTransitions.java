@@ -14,10 +14,11 @@ import io.e3fx.app.editor.EditState.Theirs;
 import io.e3fx.app.editor.EditState.Unreadable;
 import io.e3fx.app.editor.EditState.Viewing;
 import io.e3fx.app.formats.ValueWarning;
-import io.e3fx.app.session.Problem;
 import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
+import io.e3fx.launcher.client.RefusedException;
+import io.e3fx.launcher.client.WriteOutcome;
 import java.util.Optional;
 
 /** The transitions of {@link EditState}. Stateless. */
@@ -46,14 +47,7 @@ final class EditTransitions {
             case Input.Save _ -> save(state);
             case Input.SaveAnyway _ -> saveAnyway(state);
             case Input.CreateAgain _ -> createAgain(state);
-            case Input.Saved saved -> saved(state, saved.node());
-            case Input.Refused _ ->
-                state instanceof Saving saving ? new Comparing(saving.base(), saving.draft()) : state;
-            case Input.NotSaved notSaved -> notSaved(state, notSaved.problem());
-            case Input.Unanswered unanswered ->
-                state instanceof Saving saving
-                        ? new Resolving(saving.base(), saving.draft(), unanswered.details())
-                        : state;
+            case Input.Written written -> state instanceof Saving saving ? written(saving, written) : state;
             case Input.ServerChanged changed -> serverChanged(state, changed.node());
             case Input.ServerRemoved removed -> serverRemoved(state, removed);
             case Input.Revert _ -> revert(state);
@@ -142,7 +136,7 @@ final class EditTransitions {
             case Resolving resolving ->
                 new Editing(resolving.base(), resolving.draft(), SAME, new Note.Unknown(resolving.details()));
             case Viewing _
-            when notRead.problem() instanceof Problem.Refused -> new Unreadable(notRead.key(), notRead.problem());
+            when notRead.problem() instanceof RefusedException -> new Unreadable(notRead.key(), notRead.problem());
             case Nothing _, Viewing _, Editing _, Saving _ -> state;
         };
     }
@@ -209,20 +203,42 @@ final class EditTransitions {
                         new Editing(editing.base(), editing.draft(), editing.theirs(), new Note.Warned(warning)));
     }
 
-    private static EditState saved(EditState state, KeyNode node) {
-        if (!(state instanceof Saving saving)) {
-            return state;
+    private static EditState written(Saving saving, Input.Written written) {
+        return switch (written.outcome()) {
+            case WriteOutcome.Applied(var event) -> saved(saving, event.node());
+            case WriteOutcome.Conflict(var _, var current) ->
+                written.conflictText()
+                        .map(text -> notSaved(saving, new Note.GuardFailed(text)))
+                        .orElseGet(() -> conflict(saving, current));
+            case WriteOutcome.Rejected(var failure) -> notSaved(saving, new Note.Failed(failure));
+            case WriteOutcome.Unknown(var failure) -> new Resolving(saving.base(), saving.draft(), failure.details());
+        };
+    }
+
+    /** Compares with the entry that the save found, unless a read would add something: a lease's TTL, or a later change. */
+    private static EditState conflict(Saving saving, Optional<KeyNode> current) {
+        Comparing comparing = new Comparing(saving.base(), saving.draft());
+        boolean isIncomplete = current.filter(
+                        node -> node.lease() != 0 || node.value().isEmpty())
+                .isPresent();
+        boolean mayBeStale = saving.theirs() instanceof Theirs.Changed(KeyNode seen)
+                && seen.modRevision() > current.map(KeyNode::modRevision).orElse(0L);
+        if (isIncomplete || mayBeStale) {
+            return comparing;
         }
+        Key key = saving.base().key();
+        return current.map(node -> compared(comparing, node.at(key))).orElseGet(() -> notThere(comparing, key));
+    }
+
+    private static EditState saved(Saving saving, KeyNode node) {
         return saving.theirs() instanceof Theirs.Changed changed
                         && changed.node().modRevision() > node.modRevision()
                 ? new Viewing(changed.node())
                 : new Viewing(node);
     }
 
-    private static EditState notSaved(EditState state, Problem problem) {
-        return state instanceof Saving saving
-                ? new Editing(saving.base(), saving.draft(), saving.theirs(), new Note.Failed(problem))
-                : state;
+    private static EditState notSaved(Saving saving, Note why) {
+        return new Editing(saving.base(), saving.draft(), saving.theirs(), why);
     }
 
     private static EditState serverChanged(EditState state, KeyNode node) {

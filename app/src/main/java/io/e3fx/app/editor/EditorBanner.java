@@ -4,14 +4,14 @@ import atlantafx.base.theme.Styles;
 import io.e3fx.app.editor.EditState.Note;
 import io.e3fx.app.editor.EditState.Theirs;
 import io.e3fx.app.formats.ByteKind;
-import io.e3fx.app.formats.Format;
-import io.e3fx.app.formats.FormatCheck;
 import io.e3fx.app.formats.ValueWarning;
 import io.e3fx.app.fx.Banner;
 import io.e3fx.app.fx.Nodes;
 import io.e3fx.app.fx.Texts;
-import io.e3fx.app.session.Problem;
+import io.e3fx.keyspace.syntax.Format;
+import io.e3fx.keyspace.syntax.FormatCheck;
 import io.e3fx.launcher.client.Bytes;
+import io.e3fx.launcher.client.EtcdException;
 import io.e3fx.launcher.client.KeyNode;
 import java.util.Optional;
 import java.util.function.Function;
@@ -31,7 +31,7 @@ final class EditorBanner {
     private final EditorPages pages;
     private final OwnChanges own;
     private final Texts texts;
-    private final Function<Problem, String> sentences;
+    private final Function<EtcdException, String> sentences;
     private final Banner banner = new Banner();
 
     EditorBanner(
@@ -39,7 +39,7 @@ final class EditorBanner {
             EditorPages pages,
             OwnChanges own,
             Texts texts,
-            Function<Problem, String> sentences) {
+            Function<EtcdException, String> sentences) {
         this.model = model;
         this.pages = pages;
         this.own = own;
@@ -218,12 +218,8 @@ final class EditorBanner {
                         texts.get("banner.renewed.title"),
                         texts.get("banner.renewed.sentence"),
                         small(texts.get("editor.save"), model::save, Styles.ACCENT));
-            case Note.Failed failed ->
-                banner.say(
-                        Banner.Tone.DANGER,
-                        texts.get("banner.failed.title"),
-                        sentences.apply(failed.problem()),
-                        small(texts.get("retry"), model::save));
+            case Note.Failed failed -> showFailure(sentences.apply(failed.problem()));
+            case Note.GuardFailed(var text) -> showFailure(text.in(texts));
             case Note.Unknown _ ->
                 banner.say(
                         Banner.Tone.WARNING,
@@ -231,6 +227,11 @@ final class EditorBanner {
                         texts.get("banner.unknown.sentence"),
                         small(texts.get("banner.readAgain"), model::reload));
         }
+    }
+
+    private void showFailure(String reason) {
+        banner.say(
+                Banner.Tone.DANGER, texts.get("banner.failed.title"), reason, small(texts.get("retry"), model::save));
     }
 
     private Node mergeButton(EditState.Editing editing, KeyNode theirs) {

@@ -9,12 +9,12 @@ import io.e3fx.app.fx.EmptyState;
 import io.e3fx.app.fx.Nodes;
 import io.e3fx.app.fx.Subscriptions;
 import io.e3fx.app.fx.Texts;
-import io.e3fx.app.session.Problem;
 import io.e3fx.app.value.Finder;
 import io.e3fx.app.value.ValueContext;
 import io.e3fx.app.value.ValuePane;
 import io.e3fx.icons.Icon;
 import io.e3fx.launcher.client.Bytes;
+import io.e3fx.launcher.client.EtcdException;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
 import java.util.Optional;
@@ -37,7 +37,7 @@ public final class EditorView extends BorderPane implements AutoCloseable {
     private final EditorActions actions;
     private final OwnChanges own;
     private final Texts texts;
-    private final Function<Problem, String> sentences;
+    private final Function<EtcdException, String> sentences;
     private final EditorHeader header;
     private final EditorBanner banner;
     private final EmptyState empty = new EmptyState();
@@ -53,7 +53,7 @@ public final class EditorView extends BorderPane implements AutoCloseable {
             EditorViewModel model,
             EditorActions actions,
             ValueContext values,
-            Function<Problem, String> sentences,
+            Function<EtcdException, String> sentences,
             OwnChanges own) {
         this.model = model;
         this.actions = actions;

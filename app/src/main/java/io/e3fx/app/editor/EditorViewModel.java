@@ -3,16 +3,18 @@ package io.e3fx.app.editor;
 import io.e3fx.app.editor.EditState.Input;
 import io.e3fx.app.editor.EditState.Theirs.Removal;
 import io.e3fx.app.fx.Background;
-import io.e3fx.app.session.KeyAccess;
-import io.e3fx.app.session.ReadResult;
 import io.e3fx.app.session.WatchUpdate;
-import io.e3fx.app.session.WriteResult;
+import io.e3fx.app.v2.ConflictText;
 import io.e3fx.launcher.client.Action;
 import io.e3fx.launcher.client.Bytes;
+import io.e3fx.launcher.client.EtcdException;
 import io.e3fx.launcher.client.Event;
+import io.e3fx.launcher.client.Guard;
 import io.e3fx.launcher.client.Key;
+import io.e3fx.launcher.client.KeyAccess;
 import io.e3fx.launcher.client.KeyNode;
 import io.e3fx.launcher.client.Ttl;
+import io.e3fx.launcher.client.WriteOutcome;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Collection;
@@ -22,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import javafx.beans.property.ReadOnlyObjectProperty;
@@ -288,26 +291,32 @@ public final class EditorViewModel {
         Key key = base.key();
         Bytes draft = saving.draft();
         if (editing.theirs() instanceof EditState.Theirs.Removed) {
-            background.run(() -> access.restore(key, draft, base.lease()), result -> saved(key, result));
+            background.run(
+                    () -> written(Guard.ABSENT, access.restore(key, draft, base.lease())),
+                    written -> saved(key, written));
         } else {
             Ttl ttl = remaining(base);
             boolean isRestored = restoredKeys.contains(key);
-            background.run(
-                    () -> (isRestored ? mismatch(base) : Optional.<WriteResult>empty())
-                            .orElseGet(() -> access.save(key, draft, ttl, base.modRevision())),
-                    result -> saved(key, result));
+            var _ = background.request(
+                    () -> (isRestored ? mismatch(base) : Optional.<WriteOutcome>empty())
+                            .map(Input.Written::new)
+                            .orElseGet(() -> written(Guard.PRESENT, access.save(key, draft, ttl, base.modRevision()))),
+                    written -> saved(key, written),
+                    failure -> saved(key, new Input.Written(new WriteOutcome.Rejected(failure))));
         }
     }
 
-    /** Checks that the key still has the base's revision and value, and returns the failure if not. Blocks. */
-    private Optional<WriteResult> mismatch(KeyNode base) {
-        return switch (access.read(base.key())) {
-            case ReadResult.Found(KeyNode now, long _)
-            when now.modRevision() == base.modRevision() && now.value().equals(base.value()) -> Optional.empty();
-            case ReadResult.Found found -> Optional.of(new WriteResult.Conflict(base.key(), Optional.of(found.node())));
-            case ReadResult.Missing _ -> Optional.of(new WriteResult.Conflict(base.key(), Optional.empty()));
-            case ReadResult.Failed failed -> Optional.of(new WriteResult.NotDone(failed.problem()));
-        };
+    private Input.Written written(Guard guard, WriteOutcome outcome) {
+        return new Input.Written(outcome, ConflictText.of(access, guard, outcome));
+    }
+
+    /** Checks that the key still has the base's revision and value, and returns the conflict if not. Blocks. */
+    private Optional<WriteOutcome> mismatch(KeyNode base) throws EtcdException, InterruptedException {
+        Optional<KeyNode> current = access.read(base.key()).node();
+        boolean isSame = current.filter(now ->
+                        now.modRevision() == base.modRevision() && now.value().equals(base.value()))
+                .isPresent();
+        return isSame ? Optional.empty() : Optional.of(new WriteOutcome.Conflict(base.key(), current));
     }
 
     /** Applies watch updates. */
@@ -365,37 +374,30 @@ public final class EditorViewModel {
             return;
         }
         KeyAccess from = source;
-        background.run(() -> hasDraft ? access.read(key.own()) : from.read(key), result -> {
+        Consumer<Input> done = input -> {
             if (hasDraft || from.equals(source)) {
-                handle(
-                        key,
-                        switch (result) {
-                            case ReadResult.Found found ->
-                                restoredKeys.contains(key)
-                                        ? new Input.Reread(found.node().at(key))
-                                        : new Input.Read(found.node().at(key));
-                            case ReadResult.Missing _ -> new Input.NotThere(key);
-                            case ReadResult.Failed failed -> new Input.NotRead(key, failed.problem());
-                        });
+                handle(key, input);
             }
-        });
+        };
+        var _ = background.request(
+                () -> hasDraft ? access.read(key.own()) : from.read(key),
+                lookup -> done.accept(
+                        lookup.node().map(node -> found(node.at(key))).orElseGet(() -> new Input.NotThere(key))),
+                failure -> done.accept(new Input.NotRead(key, failure)));
     }
 
-    private void saved(Key key, WriteResult result) {
-        switch (result) {
-            case WriteResult.Done done -> {
-                restoredKeys.remove(key);
-                handle(key, new Input.Saved(done.event().node()));
-            }
-            case WriteResult.Conflict _ -> {
-                handle(key, new Input.Refused());
-                read(key);
-            }
-            case WriteResult.NotDone notDone -> handle(key, new Input.NotSaved(notDone.problem()));
-            case WriteResult.Unknown unknown -> {
-                handle(key, new Input.Unanswered(unknown.details()));
-                read(key);
-            }
+    private Input found(KeyNode node) {
+        return restoredKeys.contains(node.key()) ? new Input.Reread(node) : new Input.Read(node);
+    }
+
+    private void saved(Key key, Input.Written written) {
+        if (written.outcome() instanceof WriteOutcome.Applied) {
+            restoredKeys.remove(key);
+        }
+        handle(key, written);
+        EditState next = isShown(key) ? state.get() : aside.get(key);
+        if (next instanceof EditState.Comparing || next instanceof EditState.Resolving) {
+            read(key);
         }
     }
 

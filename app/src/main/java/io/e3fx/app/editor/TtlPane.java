@@ -10,13 +10,13 @@ import io.e3fx.app.fx.Texts;
 import io.e3fx.app.fx.Ticking;
 import io.e3fx.app.fx.TtlText;
 import io.e3fx.app.session.ClusterLeases;
-import io.e3fx.app.session.Problem;
 import io.e3fx.app.session.ProblemTexts;
-import io.e3fx.app.session.WriteResult;
 import io.e3fx.icons.Icon;
+import io.e3fx.launcher.client.EtcdException;
 import io.e3fx.launcher.client.KeyNode;
 import io.e3fx.launcher.client.Lease;
 import io.e3fx.launcher.client.Scheduler;
+import io.e3fx.launcher.client.WriteOutcome;
 import io.e3fx.text.Durations;
 import java.time.Duration;
 import java.time.Instant;
@@ -246,16 +246,17 @@ public final class TtlPane extends VBox implements AutoCloseable {
                 switch (outcome) {
                     case Outcome.Fine _, Outcome.Waiting _ -> "";
                     case Outcome.LostBytes _ -> texts.get("ttl.lost");
-                    case Outcome.Wrong(WriteResult result) -> sentence(result);
+                    case Outcome.Wrong wrong -> sentence(wrong);
                 });
     }
 
-    private String sentence(WriteResult result) {
-        return switch (result) {
-            case WriteResult.Done _ -> "";
-            case WriteResult.Conflict _ -> texts.get("ttl.conflict");
-            case WriteResult.NotDone(Problem why) -> sentences.apply(why);
-            case WriteResult.Unknown(String details) -> sentences.apply(new Problem.Unknown(details));
+    private String sentence(Outcome.Wrong wrong) {
+        return switch (wrong.result()) {
+            case WriteOutcome.Applied _ -> "";
+            case WriteOutcome.Conflict _ ->
+                wrong.conflictText().map(text -> text.in(texts)).orElseGet(() -> texts.get("ttl.conflict"));
+            case WriteOutcome.Rejected(EtcdException why) -> sentences.apply(why);
+            case WriteOutcome.Unknown(EtcdException why) -> sentences.apply(why);
         };
     }
 

@@ -1,12 +1,13 @@
 package io.e3fx.app.editor;
 
 import io.e3fx.app.fx.Background;
-import io.e3fx.app.session.KeyAccess;
-import io.e3fx.app.session.TtlRequests;
-import io.e3fx.app.session.WriteResult;
+import io.e3fx.app.v2.ConflictText;
+import io.e3fx.keyspace.plan.TtlRequests;
 import io.e3fx.launcher.client.Key;
+import io.e3fx.launcher.client.KeyAccess;
 import io.e3fx.launcher.client.KeyNode;
 import io.e3fx.launcher.client.Write;
+import io.e3fx.launcher.client.WriteOutcome;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -33,7 +34,7 @@ public final class TtlViewModel {
         record Waiting() implements Outcome {}
 
         /** The change failed, or its outcome is unknown. */
-        record Wrong(WriteResult result) implements Outcome {}
+        record Wrong(WriteOutcome result, Optional<ConflictText> conflictText) implements Outcome {}
 
         /** The change was not sent because it would have corrupted binary data. */
         record LostBytes() implements Outcome {}
@@ -145,12 +146,18 @@ public final class TtlViewModel {
             return;
         }
         outcome.set(new Outcome.Waiting());
-        background.run(() -> access.write(write), result -> {
-            boolean isDone = result instanceof WriteResult.Done;
-            outcome.set(isDone ? new Outcome.Fine() : new Outcome.Wrong(result));
-            if (!isDone) {
+        background.run(() -> write(write), result -> {
+            outcome.set(result);
+            if (result instanceof Outcome.Wrong) {
                 readAgain.run();
             }
         });
+    }
+
+    private Outcome write(Write write) {
+        WriteOutcome result = access.write(write);
+        return result instanceof WriteOutcome.Applied
+                ? new Outcome.Fine()
+                : new Outcome.Wrong(result, ConflictText.of(access, write.guard(), result));
     }
 }

@@ -18,6 +18,7 @@ import io.e3fx.icons.Icon;
 import io.e3fx.launcher.client.Event;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.Watch;
+import io.e3fx.launcher.client.v2.V2Names;
 import java.util.List;
 import java.util.Optional;
 
@@ -142,7 +143,7 @@ public final class EventsTool implements EventsView.Actions, Tool {
 
     @Override
     public void mark(Key path) {
-        if (cluster.session().has(Trait.HIDDEN_KEYS) && path.isInHidden()) {
+        if (cluster.session().has(Trait.HIDDEN_KEYS) && V2Names.isInHidden(path)) {
             page.host().warn(page.text("watched.hidden"));
         } else if (marked.toggle(path)) {
             page.host().toast(page.text(isWatched(path) ? "watched.set" : "watched.removed", path.toString()));

@@ -3,8 +3,8 @@ package io.e3fx.app.events;
 import io.e3fx.app.fx.Background;
 import io.e3fx.app.fx.Latest;
 import io.e3fx.app.session.PastKeys;
-import io.e3fx.app.session.Problem;
 import io.e3fx.app.session.WatchUpdate;
+import io.e3fx.launcher.client.EtcdException;
 import io.e3fx.launcher.client.Event;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyHistory;
@@ -34,7 +34,7 @@ public final class EventsViewModel {
         /** The history of these revisions has been read. */
         record Read(KeyHistory.Coverage coverage) implements Past {}
 
-        record Failed(Problem problem) implements Past {}
+        record Failed(EtcdException problem) implements Past {}
     }
 
     /**
@@ -175,19 +175,17 @@ public final class EventsViewModel {
             PastKeys keys = history.get();
             Watch wanted = place;
             long revisions = maxRevisions;
-            reading.run(() -> keys.changes(wanted, revisions), this::take);
+            reading.request(() -> keys.changes(wanted, revisions), this::take, failure -> {
+                past = new Past.Failed(failure);
+                show();
+            });
         }
         show();
     }
 
-    private void take(PastKeys.Changes result) {
-        past = switch (result) {
-            case PastKeys.Changes.Found found -> {
-                listed.addPast(found.changes());
-                yield new Past.Read(found.coverage());
-            }
-            case PastKeys.Changes.Failed(Problem problem) -> new Past.Failed(problem);
-        };
+    private void take(PastKeys.Changes found) {
+        listed.addPast(found.changes());
+        past = new Past.Read(found.coverage());
         show();
     }
 

@@ -1,13 +1,15 @@
 package io.e3fx.app.exchange;
 
-import io.e3fx.app.exchange.DifferenceSurvey.Result;
-import io.e3fx.app.exchange.DifferenceSurvey.Scope;
 import io.e3fx.app.fx.RequestDialog;
 import io.e3fx.app.fx.Texts;
-import io.e3fx.app.operations.Transfer;
+import io.e3fx.app.operations.OperationCommands;
 import io.e3fx.app.page.PageHost;
 import io.e3fx.app.page.ShownCluster;
 import io.e3fx.app.session.ClusterAccess;
+import io.e3fx.keyspace.plan.Differences;
+import io.e3fx.keyspace.plan.Planner;
+import io.e3fx.keyspace.plan.Planner.Scope;
+import io.e3fx.keyspace.plan.Transfer;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -59,17 +61,12 @@ final class ClusterSide implements ComparisonSide {
     }
 
     @Override
-    public Optional<Callable<Result>> reading(DifferenceSurvey survey, String directoryHere, Scope scope) {
+    public Optional<Callable<Differences>> reading(Planner planner, String directoryHere, Scope scope) {
         ShownCluster there = cluster.getValue();
         Transfer.Route route = new Transfer.Route(
                 access(there).path(directory.getText()), access(here).path(directoryHere));
-        return Optional.of(() -> survey.ofDirectory(
-                there.access(),
-                Transfer.Kind.ofCopy(there.session(), here.session()),
-                route,
-                scope,
-                Thread.currentThread()::isInterrupted,
-                _ -> {}));
+        return Optional.of(() -> planner.compareDirectory(
+                there.access(), OperationCommands.copyKind(there.session(), here.session()), route, scope));
     }
 
     @Override

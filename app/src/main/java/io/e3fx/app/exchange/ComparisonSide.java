@@ -1,7 +1,8 @@
 package io.e3fx.app.exchange;
 
-import io.e3fx.app.exchange.DifferenceSurvey.Result;
-import io.e3fx.app.exchange.DifferenceSurvey.Scope;
+import io.e3fx.keyspace.plan.Differences;
+import io.e3fx.keyspace.plan.Planner;
+import io.e3fx.keyspace.plan.Planner.Scope;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -21,7 +22,7 @@ interface ComparisonSide {
      *
      * @param directory the destination directory, as typed
      */
-    Optional<Callable<Result>> reading(DifferenceSurvey survey, String directory, Scope scope);
+    Optional<Callable<Differences>> reading(Planner planner, String directory, Scope scope);
 
     /** Returns the subject of the task that applies the differences to the given directory. */
     String subject(String directory);

@@ -1,20 +1,20 @@
 package io.e3fx.app.exchange;
 
-import io.e3fx.app.changes.KeyTally;
 import io.e3fx.app.compare.ComparisonView;
-import io.e3fx.app.exchange.DifferenceSurvey.Result;
-import io.e3fx.app.exchange.DifferenceSurvey.Scope;
 import io.e3fx.app.exchange.DifferencesViewModel.State;
 import io.e3fx.app.fx.Nodes;
 import io.e3fx.app.fx.RequestDialog;
 import io.e3fx.app.fx.Subscriptions;
 import io.e3fx.app.fx.Texts;
 import io.e3fx.app.operations.PlanWarnings;
-import io.e3fx.app.operations.TransferPlan;
 import io.e3fx.app.page.Page;
 import io.e3fx.app.page.PageContext;
 import io.e3fx.icons.Icon;
-import io.e3fx.launcher.client.Key;
+import io.e3fx.keyspace.plan.Differences;
+import io.e3fx.keyspace.plan.Plan;
+import io.e3fx.keyspace.plan.Planner;
+import io.e3fx.keyspace.plan.Planner.Scope;
+import io.e3fx.keyspace.task.KeyTally;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.BiConsumer;
@@ -30,12 +30,12 @@ import javafx.scene.layout.VBox;
 final class DifferencesDialog extends RequestDialog {
 
     private final ComparisonSide side;
-    private final DifferenceSurvey survey;
+    private final Planner planner;
     private final DifferencesViewModel model;
     private final PageContext context;
     private final Texts texts;
     private final boolean isReadOnly;
-    private final BiConsumer<String, DifferenceRun> start;
+    private final BiConsumer<String, Plan> start;
     private final TextField directory = new TextField();
     private final CheckBox both = new CheckBox();
     private final Label warnings = sentence("");
@@ -47,12 +47,7 @@ final class DifferencesDialog extends RequestDialog {
      * @param scope the initial scope, which the user can change
      * @param start receives the task's subject and the changes to apply
      */
-    DifferencesDialog(
-            Page page,
-            ComparisonSide side,
-            Scope scope,
-            DifferenceSurvey survey,
-            BiConsumer<String, DifferenceRun> start) {
+    DifferencesDialog(Page page, ComparisonSide side, Scope scope, Planner planner, BiConsumer<String, Plan> start) {
         super(
                 page.host().window(),
                 Icon.COPY,
@@ -60,7 +55,7 @@ final class DifferencesDialog extends RequestDialog {
                 page.text("differences.look"),
                 page.text("cancel"));
         this.side = side;
-        this.survey = survey;
+        this.planner = planner;
         this.context = page.context();
         this.texts = context.texts();
         this.start = start;
@@ -112,26 +107,26 @@ final class DifferencesDialog extends RequestDialog {
     @Override
     protected void send() {
         if (model.stateProperty().get() instanceof State.Found && !isReadOnly) {
-            model.run().ifPresent(run -> {
+            model.plan().ifPresent(plan -> {
                 close();
-                start.accept(side.subject(directory.getText().strip()), run);
+                start.accept(side.subject(directory.getText().strip()), plan);
             });
             return;
         }
-        Optional<Callable<Result>> reading =
-                side.reading(survey, directory.getText(), both.isSelected() ? Scope.BOTH : Scope.THERE);
+        Optional<Callable<Differences>> reading =
+                side.reading(planner, directory.getText(), both.isSelected() ? Scope.BOTH : Scope.THERE);
         reading.ifPresentOrElse(model::look, () -> refuse(texts.get(side.name() + ".missing")));
     }
 
     private void show(State state) {
-        Optional<TransferPlan> plan = state instanceof State.Found found
+        Optional<Plan> plan = state instanceof State.Found found
                 ? Optional.of(found.differences().plan())
                 : Optional.empty();
         warnings.setText(
                 plan.map(shown -> isReadOnly ? PlanWarnings.unreadable(shown, texts) : PlanWarnings.of(shown, texts))
                         .orElse(""));
         Nodes.show(warnings, !warnings.getText().isEmpty());
-        refuse(state instanceof State.Refused(Result why) ? reason(why) : "");
+        refuse(reason(state));
         showAction();
     }
 
@@ -147,13 +142,11 @@ final class DifferencesDialog extends RequestDialog {
                 || (state instanceof State.Found && (isReadOnly || selected.equals(KeyTally.NONE))));
     }
 
-    private String reason(Result why) {
-        return switch (why) {
-            case Result.Unfit(String fault, var facts) -> texts.get("file.fault." + fault, facts.toArray());
-            case Result.TooLarge(int nodes) -> texts.get("transfer.tooLarge", nodes);
-            case Result.Missing(Key key) -> texts.get("problem.100", key.toString());
-            case Result.Failed(var problem) -> context.sentences().apply(problem);
-            case Result.Cancelled _, Result.Found _ -> "";
+    private String reason(State state) {
+        return switch (state) {
+            case State.InvalidFile(var failure) -> texts.get("file.fault." + failure.fault(), failure.facts());
+            case State.Failed(var failure) -> PlanWarnings.failure(failure, context);
+            case State.Nothing _, State.Reading _, State.Found _ -> "";
         };
     }
 }

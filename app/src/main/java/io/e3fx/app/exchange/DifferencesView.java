@@ -4,7 +4,6 @@ import io.e3fx.app.changes.ChangeTexts;
 import io.e3fx.app.compare.ComparisonView;
 import io.e3fx.app.exchange.DifferencesViewModel.Row;
 import io.e3fx.app.exchange.DifferencesViewModel.State;
-import io.e3fx.app.exchange.KeyDifference.Kind;
 import io.e3fx.app.formats.ByteKind;
 import io.e3fx.app.fx.Columns;
 import io.e3fx.app.fx.Nodes;
@@ -13,6 +12,9 @@ import io.e3fx.app.fx.Texts;
 import io.e3fx.app.keys.TreeEntry;
 import io.e3fx.icons.Icon;
 import io.e3fx.icons.IconView;
+import io.e3fx.keyspace.formats.Losses;
+import io.e3fx.keyspace.plan.KeyDifference;
+import io.e3fx.keyspace.plan.KeyDifference.Kind;
 import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.KeyNode;
 import io.e3fx.text.Durations;
@@ -130,7 +132,7 @@ public final class DifferencesView extends VBox implements AutoCloseable {
     }
 
     private void show(State state) {
-        Nodes.show(this, !(state instanceof State.Nothing || state instanceof State.Refused));
+        Nodes.show(this, state instanceof State.Reading || state instanceof State.Found);
         boolean hasRows = state instanceof State.Found found && !found.rows().isEmpty();
         Nodes.show(table, hasRows);
         Nodes.show(all, hasRows && isSelectable);

@@ -1,9 +1,14 @@
 package io.e3fx.app.exchange;
 
-import io.e3fx.app.changes.KeyTally;
-import io.e3fx.app.exchange.KeyDifference.Kind;
 import io.e3fx.app.fx.Background;
 import io.e3fx.app.fx.Latest;
+import io.e3fx.keyspace.formats.UnfitFileException;
+import io.e3fx.keyspace.plan.Differences;
+import io.e3fx.keyspace.plan.KeyDifference;
+import io.e3fx.keyspace.plan.KeyDifference.Kind;
+import io.e3fx.keyspace.plan.Plan;
+import io.e3fx.keyspace.task.KeyTally;
+import io.e3fx.launcher.client.EtcdException;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -38,7 +43,9 @@ public final class DifferencesViewModel implements AutoCloseable {
         }
 
         /** The source or the destination could not be read. */
-        record Refused(DifferenceSurvey.Result why) implements State {}
+        record Failed(EtcdException failure) implements State {}
+
+        record InvalidFile(UnfitFileException failure) implements State {}
     }
 
     /**
@@ -66,9 +73,20 @@ public final class DifferencesViewModel implements AutoCloseable {
     }
 
     /** Starts a comparison and cancels the previous one. */
-    public void look(Callable<DifferenceSurvey.Result> survey) {
+    public void look(Callable<Differences> comparison) {
         state.set(new State.Reading());
-        work.run(survey, this::show);
+        work.<Runnable>run(
+                () -> {
+                    try {
+                        Differences differences = comparison.call();
+                        return () -> show(differences);
+                    } catch (EtcdException failure) {
+                        return () -> state.set(new State.Failed(failure));
+                    } catch (UnfitFileException failure) {
+                        return () -> state.set(new State.InvalidFile(failure));
+                    }
+                },
+                Runnable::run);
     }
 
     /** Discards the differences and cancels any running comparison. */
@@ -79,11 +97,7 @@ public final class DifferencesViewModel implements AutoCloseable {
     }
 
     /** Preselects new and changed keys. The user must select deletions explicitly. */
-    private void show(DifferenceSurvey.Result result) {
-        if (!(result instanceof DifferenceSurvey.Result.Found(Differences differences))) {
-            state.set(new State.Refused(result));
-            return;
-        }
+    private void show(Differences differences) {
         List<Row> rows = differences.list().stream()
                 .sorted(Comparator.comparing(KeyDifference::kind))
                 .map(difference -> {
@@ -114,8 +128,8 @@ public final class DifferencesViewModel implements AutoCloseable {
         }
     }
 
-    /** Returns a run that applies the selected differences; absent if none are selected. */
-    public Optional<DifferenceRun> run() {
+    /** Returns the plan that applies the selected differences; absent if none are selected. */
+    public Optional<Plan> plan() {
         return state.get() instanceof State.Found(Differences differences, var rows)
                         && !selected.get().equals(KeyTally.NONE)
                 ? Optional.of(differences.taking(rows.stream()

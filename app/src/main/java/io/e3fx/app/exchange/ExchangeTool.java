@@ -1,10 +1,7 @@
 package io.e3fx.app.exchange;
 
 import io.e3fx.app.changes.ChangesViewModel;
-import io.e3fx.app.changes.TaskLabel;
-import io.e3fx.app.changes.TaskLabel.Activity;
 import io.e3fx.app.changes.TasksViewModel;
-import io.e3fx.app.exchange.DifferenceSurvey.Scope;
 import io.e3fx.app.operations.OperationCommands;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.page.CommandTable;
@@ -15,6 +12,11 @@ import io.e3fx.app.page.ToolPanes;
 import io.e3fx.app.session.ClusterAccess;
 import io.e3fx.app.session.Trait;
 import io.e3fx.icons.Icon;
+import io.e3fx.keyspace.formats.KeyNaming;
+import io.e3fx.keyspace.plan.Planner;
+import io.e3fx.keyspace.plan.Planner.Scope;
+import io.e3fx.keyspace.task.TaskLabel;
+import io.e3fx.keyspace.task.TaskLabel.Activity;
 import io.e3fx.launcher.client.Key;
 import java.util.List;
 
@@ -71,7 +73,7 @@ public final class ExchangeTool implements Tool {
         new ExportDialog(
                         page.host(),
                         new ExportViewModel(
-                                page.cluster().session().scan().selections(),
+                                page.cluster().session().keys(),
                                 page.cluster().session().access().separator(),
                                 page.context().background()),
                         chosen.isEmpty() ? List.of(page.cluster().keys().top()) : chosen,
@@ -80,7 +82,11 @@ public final class ExchangeTool implements Tool {
     }
 
     private ComparisonSide fileSide() {
-        return new FileSide(page.host().window(), page.context().texts());
+        ClusterAccess access = page.cluster().session().access();
+        return new FileSide(
+                page.host().window(),
+                new KeyNaming(access.has(Trait.TEXT_PATHS), access.separator()),
+                page.context().texts());
     }
 
     private ComparisonSide clusterSide() {
@@ -88,24 +94,16 @@ public final class ExchangeTool implements Tool {
     }
 
     private void show(ComparisonSide side, Scope scope, Activity activity) {
-        DifferenceSurvey survey = new DifferenceSurvey(
+        Planner planner = new Planner(
                 page.cluster().access(),
-                page.cluster().session().access(),
                 OperationCommands.limits(),
                 page.context().clock());
         new DifferencesDialog(
                         page,
                         side,
                         scope,
-                        survey,
-                        (subject, run) -> operations.run(
-                                new TaskLabel(activity, subject),
-                                run.tally(),
-                                keys -> run.job(
-                                        keys,
-                                        OperationCommands.limits(),
-                                        page.context().clock()),
-                                () -> {}))
+                        planner,
+                        (subject, plan) -> operations.run(new TaskLabel(activity, subject), plan, () -> {}))
                 .show();
     }
 

@@ -8,12 +8,13 @@ import io.e3fx.app.fx.PathField;
 import io.e3fx.app.fx.RequestDialog;
 import io.e3fx.app.fx.Subscriptions;
 import io.e3fx.app.fx.Texts;
-import io.e3fx.app.operations.OutgoingFiles;
 import io.e3fx.app.page.PageContext;
 import io.e3fx.app.page.PageHost;
-import io.e3fx.app.session.Problem;
 import io.e3fx.icons.Icon;
-import io.e3fx.launcher.client.ErrorCode;
+import io.e3fx.keyspace.formats.FileFormat;
+import io.e3fx.keyspace.formats.FileLimits;
+import io.e3fx.keyspace.formats.UserFiles;
+import io.e3fx.launcher.client.EtcdException;
 import io.e3fx.launcher.client.Key;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -148,7 +149,7 @@ final class ExportDialog extends RequestDialog {
 
     private static String name(List<Key> paths) {
         String name = paths.getFirst().name().text();
-        return paths.size() > 1 || name.isEmpty() ? "keys" : OutgoingFiles.fileName(name);
+        return paths.size() > 1 || name.isEmpty() ? "keys" : UserFiles.fileName(name);
     }
 
     private void show(State state) {
@@ -167,7 +168,7 @@ final class ExportDialog extends RequestDialog {
                 }
                 fit();
             }
-            case State.Unread(Problem problem) -> fail(sentence(problem));
+            case State.Unread(EtcdException problem) -> fail(sentence(problem));
             case State.DiskFailed(String details) -> fail(texts.get("export.spoolFailed", details));
         }
     }
@@ -189,8 +190,8 @@ final class ExportDialog extends RequestDialog {
         action().setDisable(true);
     }
 
-    private String sentence(Problem problem) {
-        return problem instanceof Problem.Refused(var error) && error.is(ErrorCode.EVENT_INDEX_CLEARED)
+    private String sentence(EtcdException problem) {
+        return problem.is(EtcdException.Reason.COMPACTED)
                 ? texts.get("export.compacted")
                 : context.sentences().apply(problem);
     }

@@ -2,10 +2,14 @@ package io.e3fx.app.exchange;
 
 import io.e3fx.app.fx.Background;
 import io.e3fx.app.fx.Latest;
-import io.e3fx.app.session.Problem;
-import io.e3fx.app.session.Result;
-import io.e3fx.app.session.SelectionReader;
+import io.e3fx.keyspace.formats.Export;
+import io.e3fx.keyspace.formats.ExportSource;
+import io.e3fx.keyspace.formats.FileFormat;
+import io.e3fx.keyspace.formats.FormatFitting;
+import io.e3fx.keyspace.formats.Losses;
+import io.e3fx.launcher.client.EtcdException;
 import io.e3fx.launcher.client.Key;
+import io.e3fx.launcher.client.KeyAccess;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.FileAlreadyExistsException;
@@ -33,7 +37,7 @@ public final class ExportViewModel implements AutoCloseable {
         record Preparing() implements State {}
 
         /** The keys could not be read, or their revision was compacted meanwhile. */
-        record Unread(Problem problem) implements State {}
+        record Unread(EtcdException problem) implements State {}
 
         /** The temporary file could not be used. */
         record DiskFailed(String details) implements State {}
@@ -63,7 +67,7 @@ public final class ExportViewModel implements AutoCloseable {
 
     private static final int KEYS_PER_PROGRESS_UPDATE = 500;
 
-    private final SelectionReader keys;
+    private final KeyAccess keys;
     private final char separator;
     private final Latest work;
     private final Background background;
@@ -75,7 +79,7 @@ public final class ExportViewModel implements AutoCloseable {
     private boolean isRead;
     private boolean isFormatSelected;
 
-    public ExportViewModel(SelectionReader keys, char separator, Background background) {
+    public ExportViewModel(KeyAccess keys, char separator, Background background) {
         this.keys = keys;
         this.separator = separator;
         this.background = background;
@@ -102,23 +106,17 @@ public final class ExportViewModel implements AutoCloseable {
         close();
         state.set(new State.Reading(0));
         List<Key> sorted = selection.stream().sorted().toList();
-        ExportSource into = new ExportSource(sorted, separator, keys.hasRevisions(), progress(State.Reading::new));
+        ExportSource into =
+                new ExportSource(sorted, separator, keys.revisions().isPresent(), progress(State.Reading::new));
         source = Optional.of(into);
         run(() -> {
-            Result<OptionalLong> result = keys.read(sorted, into);
-            return () -> read(result);
-        });
-    }
-
-    private void read(Result<OptionalLong> result) {
-        switch (result) {
-            case Result.Done<OptionalLong>(OptionalLong at) -> {
+            OptionalLong at = into.read(keys);
+            return () -> {
                 revision = at;
                 isRead = true;
                 fit();
-            }
-            case Result.Failed<OptionalLong>(Problem problem) -> fail(new State.Unread(problem));
-        }
+            };
+        });
     }
 
     private void fit() {
@@ -143,11 +141,11 @@ public final class ExportViewModel implements AutoCloseable {
 
     /** Background work that returns its continuation on the FX thread. */
     private interface Step {
-        Runnable run() throws IOException, InterruptedException;
+        Runnable run() throws IOException, EtcdException, InterruptedException;
     }
 
     private void run(Step step) {
-        work.run(
+        work.request(
                 () -> {
                     try {
                         return step.run();
@@ -155,7 +153,8 @@ public final class ExportViewModel implements AutoCloseable {
                         return (Runnable) () -> fail(new State.DiskFailed(details(e)));
                     }
                 },
-                Runnable::run);
+                Runnable::run,
+                failure -> fail(new State.Unread(failure)));
     }
 
     private void fail(State failure) {

@@ -1,11 +1,13 @@
 package io.e3fx.app.exchange;
 
-import io.e3fx.app.exchange.DifferenceSurvey.Result;
-import io.e3fx.app.exchange.DifferenceSurvey.Scope;
 import io.e3fx.app.fx.Nodes;
 import io.e3fx.app.fx.PathField;
 import io.e3fx.app.fx.RequestDialog;
 import io.e3fx.app.fx.Texts;
+import io.e3fx.keyspace.formats.KeyNaming;
+import io.e3fx.keyspace.plan.Differences;
+import io.e3fx.keyspace.plan.Planner;
+import io.e3fx.keyspace.plan.Planner.Scope;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -18,9 +20,11 @@ import javafx.stage.Window;
 final class FileSide implements ComparisonSide {
 
     private final PathField place;
+    private final KeyNaming naming;
     private final Texts texts;
 
-    FileSide(Window owner, Texts texts) {
+    FileSide(Window owner, KeyNaming naming, Texts texts) {
+        this.naming = naming;
         this.texts = texts;
         place = new PathField("import-file", texts);
         place.addChooser("connect.choose", () -> place.openFile(owner));
@@ -42,9 +46,8 @@ final class FileSide implements ComparisonSide {
     }
 
     @Override
-    public Optional<Callable<Result>> reading(DifferenceSurvey survey, String directory, Scope scope) {
-        return place.path()
-                .map(file -> () -> survey.ofFile(file, directory, scope, Thread.currentThread()::isInterrupted));
+    public Optional<Callable<Differences>> reading(Planner planner, String directory, Scope scope) {
+        return place.path().map(file -> () -> planner.compareFile(file, naming, directory, scope));
     }
 
     @Override

@@ -4,6 +4,8 @@ import io.e3fx.app.fx.Nodes;
 import io.e3fx.app.fx.Texts;
 import io.e3fx.icons.Icon;
 import io.e3fx.icons.IconView;
+import io.e3fx.keyspace.formats.Loss;
+import io.e3fx.keyspace.formats.Losses;
 import java.util.List;
 import javafx.scene.control.Label;
 import javafx.scene.layout.VBox;

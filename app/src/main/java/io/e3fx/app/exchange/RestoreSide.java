@@ -1,8 +1,10 @@
 package io.e3fx.app.exchange;
 
 import io.e3fx.app.fx.RequestDialog;
-import io.e3fx.app.session.KeyAccess;
+import io.e3fx.keyspace.plan.Differences;
+import io.e3fx.keyspace.plan.Planner;
 import io.e3fx.launcher.client.Key;
+import io.e3fx.launcher.client.KeyAccess;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -27,9 +29,8 @@ record RestoreSide(KeyAccess snapshot, List<Key> paths, String sentence) impleme
     }
 
     @Override
-    public Optional<Callable<DifferenceSurvey.Result>> reading(
-            DifferenceSurvey survey, String directory, DifferenceSurvey.Scope scope) {
-        return Optional.of(() -> survey.ofSnapshot(snapshot, paths, Thread.currentThread()::isInterrupted));
+    public Optional<Callable<Differences>> reading(Planner planner, String directory, Planner.Scope scope) {
+        return Optional.of(() -> planner.compareSnapshot(snapshot, paths));
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.e3fx.app.formats;
 
+import io.e3fx.keyspace.syntax.Formats;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.CharacterCodingException;

@@ -1,5 +1,6 @@
 package io.e3fx.app.formats;
 
+import io.e3fx.keyspace.syntax.Formats;
 import io.e3fx.launcher.client.Bytes;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;

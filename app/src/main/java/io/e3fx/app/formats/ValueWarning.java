@@ -1,5 +1,8 @@
 package io.e3fx.app.formats;
 
+import io.e3fx.keyspace.syntax.Format;
+import io.e3fx.keyspace.syntax.FormatCheck;
+import io.e3fx.keyspace.syntax.Formats;
 import io.e3fx.launcher.client.Bytes;
 import java.util.Optional;
 

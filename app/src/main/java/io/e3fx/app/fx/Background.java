@@ -1,5 +1,7 @@
 package io.e3fx.app.fx;
 
+import io.e3fx.launcher.client.EtcdException;
+import io.e3fx.launcher.client.Retries;
 import io.e3fx.launcher.client.Scheduler;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Executor;
@@ -10,8 +12,8 @@ import java.util.function.Supplier;
 import javafx.util.Subscription;
 
 /**
- * Runs blocking work on virtual threads and delivers the result through the mailbox. The work must return failures as
- * values: an escaping exception is a bug and goes to the uncaught exception handler. Thread-safe.
+ * Runs blocking work on virtual threads and delivers the result through the mailbox. An exception other than
+ * {@link EtcdException} is a bug and goes to the uncaught exception handler. Thread-safe.
  */
 public final class Background {
 
@@ -36,25 +38,48 @@ public final class Background {
     }
 
     /**
-     * Runs one round of a poll in the background.
+     * Sends requests in the background, and calls {@code done} or {@code failed} on the FX thread.
      *
-     * @param ended runs on the FX thread before {@code done}, and also after an exception, so that the next round can
-     *     start
+     * @return a handle that interrupts the work and discards its result
      */
-    public <T> void poll(Supplier<T> work, Runnable ended, Consumer<? super T> done) {
-        executor.execute(() -> {
-            T result;
-            try {
-                result = work.get();
-            } catch (RuntimeException defect) {
-                mailbox.post(ended);
-                throw defect;
-            }
-            mailbox.post(() -> {
-                ended.run();
-                done.accept(result);
-            });
-        });
+    public <T> Subscription request(
+            Retries.Call<T> work, Consumer<? super T> done, Consumer<? super EtcdException> failed) {
+        return runInterruptibly(() -> callback(work, done, failed), Runnable::run);
+    }
+
+    /**
+     * Runs one round of a poll like a {@link #request}.
+     *
+     * @param ended runs on the FX thread first, also after a bug, so that the next round can start
+     */
+    public <T> void poll(
+            Retries.Call<T> work, Runnable ended, Consumer<? super T> done, Consumer<? super EtcdException> failed) {
+        run(
+                () -> {
+                    try {
+                        return callback(work, done, failed);
+                    } catch (RuntimeException bug) {
+                        mailbox.post(ended);
+                        throw bug;
+                    }
+                },
+                callback -> {
+                    ended.run();
+                    callback.run();
+                });
+    }
+
+    private static <T> Runnable callback(
+            Retries.Call<T> work, Consumer<? super T> done, Consumer<? super EtcdException> failed) {
+        try {
+            T result = work.call();
+            return () -> done.accept(result);
+        } catch (EtcdException failure) {
+            return () -> failed.accept(failure);
+        } catch (InterruptedException _) {
+            // The request was cancelled, or the app is exiting.
+            return () -> {};
+        }
     }
 
     /**

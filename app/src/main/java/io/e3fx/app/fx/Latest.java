@@ -1,5 +1,7 @@
 package io.e3fx.app.fx;
 
+import io.e3fx.launcher.client.EtcdException;
+import io.e3fx.launcher.client.Retries;
 import java.time.Duration;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
@@ -28,15 +30,38 @@ public final class Latest {
         cancel();
         underWay = background.runInterruptibly(
                 () -> {
-                    if (quiet.isPositive()) {
-                        background.scheduler().sleep(quiet);
-                    }
+                    pause(quiet);
                     return work.call();
                 },
-                result -> {
-                    underWay = Subscription.EMPTY;
-                    done.accept(result);
-                });
+                result -> deliver(result, done));
+    }
+
+    /** Like {@link #run}, for work that sends requests. */
+    public <T> void request(Retries.Call<T> work, Consumer<? super T> done, Consumer<? super EtcdException> failed) {
+        request(Duration.ZERO, work, done, failed);
+    }
+
+    public <T> void request(
+            Duration quiet, Retries.Call<T> work, Consumer<? super T> done, Consumer<? super EtcdException> failed) {
+        cancel();
+        underWay = background.request(
+                () -> {
+                    pause(quiet);
+                    return work.call();
+                },
+                result -> deliver(result, done),
+                failure -> deliver(failure, failed));
+    }
+
+    private void pause(Duration quiet) throws InterruptedException {
+        if (quiet.isPositive()) {
+            background.scheduler().sleep(quiet);
+        }
+    }
+
+    private <T> void deliver(T result, Consumer<? super T> receiver) {
+        underWay = Subscription.EMPTY;
+        receiver.accept(result);
     }
 
     public void cancel() {

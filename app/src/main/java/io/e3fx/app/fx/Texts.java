@@ -1,5 +1,6 @@
 package io.e3fx.app.fx;
 
+import io.e3fx.keyspace.task.Messages;
 import java.text.MessageFormat;
 import java.text.NumberFormat;
 import java.util.List;
@@ -10,7 +11,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The app's UI text in the user's language. Immutable. */
-public final class Texts {
+public final class Texts implements Messages {
 
     private final ResourceBundle bundle;
     private final List<String> suffixes;
@@ -43,6 +44,7 @@ public final class Texts {
      *
      * @throws MissingResourceException if there is no such text
      */
+    @Override
     public String get(String name, Object... arguments) {
         String pattern = bundle.getString(suffixes.stream()
                 .map(name::concat)

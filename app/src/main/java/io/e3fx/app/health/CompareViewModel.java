@@ -7,10 +7,11 @@ import io.e3fx.app.session.ClusterView;
 import io.e3fx.app.session.MemberReads;
 import io.e3fx.app.session.MemberView;
 import io.e3fx.app.session.Polling;
-import io.e3fx.app.session.Problem;
-import io.e3fx.app.session.Result;
 import io.e3fx.launcher.client.Bytes;
+import io.e3fx.launcher.client.ClientException;
 import io.e3fx.launcher.client.Endpoint;
+import io.e3fx.launcher.client.EtcdException;
+import io.e3fx.launcher.client.EtcdException.Reason;
 import io.e3fx.launcher.client.Key;
 import java.time.Duration;
 import java.util.List;
@@ -84,9 +85,10 @@ final class CompareViewModel {
         });
     }
 
-    private Result<MemberReads.Replica> read(MemberView member, Key wanted) throws InterruptedException {
-        return member.standing().isUp()
-                ? Polling.read(() -> reads.read(new Endpoint(member.clientUrl().orElseThrow()), wanted))
-                : new Result.Failed<>(new Problem.Unreachable(member.name()));
+    private MemberReads.Replica read(MemberView member, Key wanted) throws EtcdException, InterruptedException {
+        if (!member.standing().isUp()) {
+            throw new ClientException(Reason.UNREACHABLE, member.name());
+        }
+        return Polling.read(() -> reads.read(new Endpoint(member.clientUrl().orElseThrow()), wanted));
     }
 }

@@ -6,7 +6,7 @@ import io.e3fx.app.session.ClusterAccess;
 import io.e3fx.app.session.ClusterView;
 import io.e3fx.app.session.KeyspaceSession;
 import io.e3fx.app.session.MemberFacts;
-import io.e3fx.app.session.Problem;
+import io.e3fx.launcher.client.EtcdException.Reason;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.HashMap;
@@ -62,7 +62,7 @@ public final class HealthViewModel {
                         session.access().tls().flatMap(ClusterAccess.Tls::clientCertificate),
                         cluster.upCount() > 0
                                 && status.problem()
-                                        .filter(Problem.NoQuorum.class::isInstance)
+                                        .filter(failure -> failure.is(Reason.NO_QUORUM))
                                         .isPresent(),
                         now)
                 .findings();

@@ -2,8 +2,7 @@ package io.e3fx.app.health;
 
 import io.e3fx.app.session.MemberReads.Replica;
 import io.e3fx.app.session.MemberView;
-import io.e3fx.app.session.Problem;
-import io.e3fx.app.session.Result;
+import io.e3fx.launcher.client.EtcdException;
 import io.e3fx.launcher.client.KeyNode;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -24,16 +23,7 @@ final class KeyComparison {
     }
 
     /** The result of reading from one member. */
-    record Read(MemberView member, Result<Replica> result) {
-
-        Optional<Replica> replica() {
-            return result instanceof Result.Done<Replica>(Replica replica) ? Optional.of(replica) : Optional.empty();
-        }
-
-        Optional<Problem> problem() {
-            return result instanceof Result.Failed<Replica>(Problem problem) ? Optional.of(problem) : Optional.empty();
-        }
-
+    record Read(MemberView member, Optional<Replica> replica, Optional<EtcdException> problem) {
         Optional<KeyNode> node() {
             return replica().flatMap(Replica::node);
         }
@@ -43,7 +33,7 @@ final class KeyComparison {
 
     @FunctionalInterface
     interface Reader {
-        Result<Replica> read(MemberView member) throws InterruptedException;
+        Replica read(MemberView member) throws EtcdException, InterruptedException;
     }
 
     private KeyComparison() {}
@@ -52,18 +42,24 @@ final class KeyComparison {
     static List<Column> compare(List<MemberView> members, Reader reader) throws InterruptedException {
         List<Read> reads = new ArrayList<>();
         for (MemberView member : members) {
-            reads.add(new Read(member, reader.read(member)));
+            reads.add(read(member, reader));
         }
         List<Replica> replicas =
                 reads.stream().flatMap(read -> read.replica().stream()).toList();
         List<Column> columns = new ArrayList<>();
         for (Read first : reads) {
-            Read read = verdict(first, replicas) == Verdict.STALE
-                    ? new Read(first.member(), reader.read(first.member()))
-                    : first;
+            Read read = verdict(first, replicas) == Verdict.STALE ? read(first.member(), reader) : first;
             columns.add(new Column(read, verdict(read, replicas)));
         }
         return columns;
+    }
+
+    private static Read read(MemberView member, Reader reader) throws InterruptedException {
+        try {
+            return new Read(member, Optional.of(reader.read(member)), Optional.empty());
+        } catch (EtcdException failure) {
+            return new Read(member, Optional.empty(), Optional.of(failure));
+        }
     }
 
     private static Verdict verdict(Read read, List<Replica> all) {

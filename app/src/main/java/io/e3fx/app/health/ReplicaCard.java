@@ -7,10 +7,11 @@ import io.e3fx.app.health.KeyComparison.Column;
 import io.e3fx.app.health.KeyComparison.Read;
 import io.e3fx.app.health.KeyComparison.Verdict;
 import io.e3fx.app.page.PageContext;
-import io.e3fx.app.session.Problem;
 import io.e3fx.icons.Icon;
 import io.e3fx.icons.IconView;
 import io.e3fx.launcher.client.Bytes;
+import io.e3fx.launcher.client.EtcdException;
+import io.e3fx.launcher.client.EtcdException.Reason;
 import io.e3fx.launcher.client.KeyNode;
 import java.util.Locale;
 import java.util.Optional;
@@ -87,8 +88,8 @@ final class ReplicaCard extends VBox {
 
     private String remark(Read read) {
         if (read.problem().isPresent()) {
-            Problem problem = read.problem().get();
-            return problem instanceof Problem.Unreachable
+            EtcdException problem = read.problem().get();
+            return problem.is(Reason.UNREACHABLE)
                     ? texts.get("replica.unreachable")
                     : context.sentences().apply(problem);
         }

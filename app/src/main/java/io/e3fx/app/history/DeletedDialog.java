@@ -10,7 +10,6 @@ import io.e3fx.app.session.Deletion.DeletedKey;
 import io.e3fx.app.session.PastKeys;
 import io.e3fx.app.session.PastKeys.Deletions;
 import io.e3fx.app.session.PastRevisions;
-import io.e3fx.app.session.Result;
 import io.e3fx.icons.Icon;
 import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.Key;
@@ -35,7 +34,7 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 
 /** Deleted keys, grouped by the revision that deleted them. Restores the selected deletions, or selected keys of them. */
-final class DeletedDialog extends PastDialog<Result<Deletions>> {
+final class DeletedDialog extends PastDialog<Deletions> {
 
     private static final Duration FILTER_QUIET = Duration.ofMillis(150);
 
@@ -110,18 +109,13 @@ final class DeletedDialog extends PastDialog<Result<Deletions>> {
     }
 
     @Override
-    void show(Result<Deletions> result) {
-        switch (result) {
-            case Result.Done<Deletions>(Deletions found) -> {
-                all = found.deletions();
-                String what = found.isCut()
-                        ? text("deleted.cut", PastKeys.MAX_DELETED_KEYS, PastKeys.MAX_DELETED_KEY_MIB)
-                        : text(all.isEmpty() ? "deleted.none" : "deleted.about");
-                showCoverage(what, found.coverage(), found.isCut());
-                filter(Duration.ZERO);
-            }
-            case Result.Failed<Deletions>(var problem) -> showProblem(problem);
-        }
+    void show(Deletions found) {
+        all = found.deletions();
+        String what = found.isCut()
+                ? text("deleted.cut", PastKeys.MAX_DELETED_KEYS, PastKeys.MAX_DELETED_KEY_MIB)
+                : text(all.isEmpty() ? "deleted.none" : "deleted.about");
+        showCoverage(what, found.coverage(), found.isCut());
+        filter(Duration.ZERO);
     }
 
     @Override
@@ -188,10 +182,11 @@ final class DeletedDialog extends PastDialog<Result<Deletions>> {
         previewing.cancel();
         preview.show(previewed().isPresent() ? new PastValue.Loading() : new PastValue.None());
         previewed()
-                .ifPresent(deleted -> previewing.run(
+                .ifPresent(deleted -> previewing.request(
                         PastValue.QUIET,
                         () -> PastValue.read(revisions.keysAt(deleted.lastRevision()), deleted.key()),
-                        preview::show));
+                        preview::show,
+                        failure -> preview.show(new PastValue.Failed(failure))));
     }
 
     /** The selected keys, or else all keys of the selected deletions. */
@@ -240,21 +235,25 @@ final class DeletedDialog extends PastDialog<Result<Deletions>> {
                 .background()
                 .mailbox()
                 .post(() -> summary.setText(text("deleted.reading", count, wanted.size())));
-        restoring.run(() -> DeletedValues.read(revisions, wanted, progress), this::valuesRead);
+        restoring.request(
+                () -> DeletedValues.read(revisions, wanted, progress),
+                this::valuesRead,
+                failure -> notRestored(text("deleted.failed", PastValueView.sentence(page, failure))));
     }
 
-    private void valuesRead(DeletedValues values) {
+    private void valuesRead(Optional<List<KeyNode>> values) {
+        values.ifPresentOrElse(
+                nodes -> {
+                    close();
+                    restore.accept(nodes);
+                },
+                () -> notRestored(text("deleted.incomplete")));
+    }
+
+    private void notRestored(String reason) {
         setBusy(false);
         showSummary();
-        switch (values) {
-            case DeletedValues.Read(List<KeyNode> nodes) -> {
-                close();
-                restore.accept(nodes);
-            }
-            case DeletedValues.Incomplete _ -> refuse(text("deleted.incomplete"));
-            case DeletedValues.Failed(var problem) ->
-                refuse(text("deleted.failed", PastValueView.sentence(page, problem)));
-        }
+        refuse(reason);
     }
 
     private void setBusy(boolean isBusy) {

@@ -1,23 +1,18 @@
 package io.e3fx.app.history;
 
-import io.e3fx.app.changes.JournaledKeys;
-import io.e3fx.app.changes.JournaledKeys.Together;
-import io.e3fx.app.changes.TaskLabel;
-import io.e3fx.app.changes.TaskLabel.Activity;
-import io.e3fx.app.operations.OnExisting;
 import io.e3fx.app.operations.OperationCommands;
-import io.e3fx.app.operations.Transfer;
-import io.e3fx.app.operations.TransferPlan;
-import io.e3fx.app.operations.TransferRun;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.page.CommandTable;
 import io.e3fx.app.page.Page;
 import io.e3fx.app.page.ShownCluster;
 import io.e3fx.app.session.PastKeys;
 import io.e3fx.app.session.PastRevisions;
+import io.e3fx.keyspace.plan.Plan;
+import io.e3fx.keyspace.task.TaskLabel;
+import io.e3fx.keyspace.task.TaskLabel.Activity;
+import io.e3fx.keyspace.undo.JournaledKeys;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
@@ -62,7 +57,7 @@ public final class HistoryCommands {
         }
         Key key = chosen.get();
         withHistory((past, revisions) -> {
-            Together keys = access.together(new TaskLabel(Activity.RESTORE, key.toString()));
+            JournaledKeys keys = access.together(new TaskLabel(Activity.RESTORE, key.toString()));
             new HistoryDialog(page, key, past, revisions, keys, () -> {
                         operations.done(page.text("history.done", key), keys.number());
                         cluster.keys().reveal(key);
@@ -94,19 +89,12 @@ public final class HistoryCommands {
     }
 
     private void restore(Key path, List<KeyNode> keys) {
-        InstantSource clock = page.context().clock();
+
         Key first = keys.getFirst().key();
-        TransferPlan plan = new TransferPlan(
-                Transfer.Kind.RESTORE,
-                keys.stream()
-                        .map(key -> new TransferPlan.Item(key, key.key(), TransferPlan.Place.FREE, Optional.empty()))
-                        .toList(),
-                clock.instant(),
-                List.of());
+
         operations.run(
                 new TaskLabel(Activity.RESTORE, (keys.size() == 1 ? first : path).toString()),
-                plan.tally(OnExisting.SKIP),
-                access -> new TransferRun(access, plan, OnExisting.SKIP, OperationCommands.limits(), clock),
+                Plan.restoring(keys, page.context().clock().instant()),
                 () -> cluster.keys().reveal(first));
     }
 }

@@ -8,15 +8,15 @@ import io.e3fx.app.fx.Nodes;
 import io.e3fx.app.fx.Texts;
 import io.e3fx.app.page.Page;
 import io.e3fx.app.page.PageContext;
-import io.e3fx.app.session.KeyAccess;
 import io.e3fx.app.session.PastKeys;
 import io.e3fx.app.session.PastRevisions;
-import io.e3fx.app.session.WriteResult;
 import io.e3fx.icons.Icon;
 import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.Event;
 import io.e3fx.launcher.client.Key;
+import io.e3fx.launcher.client.KeyAccess;
 import io.e3fx.launcher.client.Ttl;
+import io.e3fx.launcher.client.WriteOutcome;
 import java.util.List;
 import java.util.Optional;
 import javafx.beans.binding.Bindings;
@@ -104,14 +104,13 @@ final class HistoryDialog extends PastDialog<PastKeys.Changes> {
     /** Selects the version before the current one. */
     @Override
     void show(PastKeys.Changes result) {
-        switch (result) {
-            case PastKeys.Changes.Found(List<Event> found, var coverage, boolean isCut) -> {
-                changes.getItems().setAll(found);
-                changes.getSelectionModel().select(Math.min(1, found.size() - 1));
-                showCoverage(found.isEmpty() ? text("history.none") : isCut ? text("past.cut") : "", coverage, isCut);
-            }
-            case PastKeys.Changes.Failed(var problem) -> showProblem(problem);
-        }
+        List<Event> found = result.changes();
+        changes.getItems().setAll(found);
+        changes.getSelectionModel().select(Math.min(1, found.size() - 1));
+        showCoverage(
+                found.isEmpty() ? text("history.none") : result.isCut() ? text("past.cut") : "",
+                result.coverage(),
+                result.isCut());
     }
 
     @Override
@@ -166,18 +165,19 @@ final class HistoryDialog extends PastDialog<PastKeys.Changes> {
                         this::answered);
     }
 
-    private void answered(WriteResult result) {
+    private void answered(WriteOutcome result) {
         switch (result) {
-            case WriteResult.Done _ -> {
+            case WriteOutcome.Applied _ -> {
                 close();
                 broughtBack.run();
             }
-            case WriteResult.Conflict _ -> {
+            case WriteOutcome.Conflict _ -> {
                 refuse(text("history.conflict"));
                 read();
             }
-            case WriteResult.NotDone(var problem) -> refuse(context.sentences().apply(problem));
-            case WriteResult.Unknown _ -> refuse(text("problem.unknown"));
+            case WriteOutcome.Rejected(var problem) ->
+                refuse(context.sentences().apply(problem));
+            case WriteOutcome.Unknown _ -> refuse(text("problem.unknown"));
         }
     }
 }

@@ -8,9 +8,9 @@ import io.e3fx.app.fx.Texts;
 import io.e3fx.app.page.CoverageTexts;
 import io.e3fx.app.page.Page;
 import io.e3fx.app.session.PastRevisions;
-import io.e3fx.app.session.Problem;
 import io.e3fx.icons.Icon;
 import io.e3fx.icons.IconView;
+import io.e3fx.launcher.client.EtcdException;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyHistory;
 import java.util.function.Function;
@@ -30,7 +30,7 @@ abstract class PastDialog<R> extends RequestDialog {
 
     /** Reads the history in the cluster's newest revisions. */
     interface Reading<R> {
-        R read(long maxRevisions) throws InterruptedException;
+        R read(long maxRevisions) throws EtcdException, InterruptedException;
     }
 
     private final Page page;
@@ -74,7 +74,7 @@ abstract class PastDialog<R> extends RequestDialog {
         Nodes.show(sentence, true);
         Nodes.show(further, false);
         long revisions = maxRevisions;
-        latest.run(() -> reading.read(revisions), this::show);
+        latest.request(() -> reading.read(revisions), this::show, this::showProblem);
     }
 
     private void lookFurther() {
@@ -83,7 +83,7 @@ abstract class PastDialog<R> extends RequestDialog {
         read();
     }
 
-    /** Shows the result, and calls {@link #showCoverage} or {@link #showProblem}. */
+    /** Shows the result, and calls {@link #showCoverage}. */
     abstract void show(R result);
 
     /**
@@ -101,7 +101,7 @@ abstract class PastDialog<R> extends RequestDialog {
         fit();
     }
 
-    final void showProblem(Problem problem) {
+    private void showProblem(EtcdException problem) {
         Nodes.show(sentence, false);
         refuse(page.context().sentences().apply(problem));
         action().setDisable(true);

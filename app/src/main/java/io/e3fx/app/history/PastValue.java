@@ -1,9 +1,8 @@
 package io.e3fx.app.history;
 
-import io.e3fx.app.session.KeyAccess;
-import io.e3fx.app.session.Problem;
-import io.e3fx.app.session.Result;
+import io.e3fx.launcher.client.EtcdException;
 import io.e3fx.launcher.client.Key;
+import io.e3fx.launcher.client.KeyAccess;
 import io.e3fx.launcher.client.KeyNode;
 import java.time.Duration;
 import java.util.List;
@@ -23,14 +22,11 @@ sealed interface PastValue {
 
     record Missing(Key key) implements PastValue {}
 
-    record Failed(Problem problem) implements PastValue {}
+    record Failed(EtcdException problem) implements PastValue {}
 
     /** Reads exactly this key, and nothing below it. Blocks. */
-    static PastValue read(KeyAccess keys, Key key) throws InterruptedException {
-        return switch (keys.readAll(List.of(key))) {
-            case Result.Done<List<KeyNode>>(List<KeyNode> nodes) ->
-                nodes.isEmpty() ? new Missing(key) : new Found(nodes.getFirst());
-            case Result.Failed<List<KeyNode>>(Problem problem) -> new Failed(problem);
-        };
+    static PastValue read(KeyAccess keys, Key key) throws EtcdException, InterruptedException {
+        List<KeyNode> nodes = keys.readAll(List.of(key));
+        return nodes.isEmpty() ? new Missing(key) : new Found(nodes.getFirst());
     }
 }

@@ -6,11 +6,11 @@ import io.e3fx.app.fx.Nodes;
 import io.e3fx.app.fx.Texts;
 import io.e3fx.app.page.CopyCommands;
 import io.e3fx.app.page.Page;
-import io.e3fx.app.session.Problem;
 import io.e3fx.app.value.ValuePane;
 import io.e3fx.icons.Icon;
 import io.e3fx.launcher.client.Bytes;
-import io.e3fx.launcher.client.ErrorCode;
+import io.e3fx.launcher.client.EtcdException;
+import io.e3fx.launcher.client.EtcdException.Reason;
 import io.e3fx.launcher.client.KeyNode;
 import io.e3fx.launcher.client.Lease;
 import javafx.scene.Node;
@@ -45,8 +45,8 @@ final class PastValueView extends StackPane implements AutoCloseable {
     }
 
     /** Why a value could not be read. */
-    static String sentence(Page page, Problem problem) {
-        return problem instanceof Problem.Refused(var error) && error.is(ErrorCode.EVENT_INDEX_CLEARED)
+    static String sentence(Page page, EtcdException problem) {
+        return problem.is(Reason.COMPACTED)
                 ? page.text("past.compacted")
                 : page.context().sentences().apply(problem);
     }

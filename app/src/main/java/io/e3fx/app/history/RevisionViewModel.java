@@ -3,17 +3,12 @@ package io.e3fx.app.history;
 import io.e3fx.app.fx.Background;
 import io.e3fx.app.fx.Latest;
 import io.e3fx.app.keys.KeyTreeViewModel;
-import io.e3fx.app.session.KeyAccess;
 import io.e3fx.app.session.PastRevisions;
 import io.e3fx.app.session.PastRevisions.Availability;
-import io.e3fx.app.session.Problem;
-import io.e3fx.app.session.ReadResult;
-import io.e3fx.app.session.Result;
-import io.e3fx.app.session.WriteResult;
+import io.e3fx.launcher.client.EtcdException;
 import io.e3fx.launcher.client.Key;
-import io.e3fx.launcher.client.KeyNode;
-import io.e3fx.launcher.client.Listing;
-import io.e3fx.launcher.client.Write;
+import io.e3fx.launcher.client.KeyAccess;
+import io.e3fx.launcher.client.RefusedException;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -43,7 +38,7 @@ final class RevisionViewModel implements AutoCloseable {
 
         record Future(long revision, long currentRevision) implements State {}
 
-        record Failed(long revision, Problem problem) implements State {}
+        record Failed(long revision, EtcdException problem) implements State {}
     }
 
     /** Stepping through many revisions must not list the open directories at each one. */
@@ -52,7 +47,7 @@ final class RevisionViewModel implements AutoCloseable {
     private final PastRevisions revisions;
     private final Key top;
     private final Background background;
-    private final Function<Problem, String> sentences;
+    private final Function<EtcdException, String> sentences;
     private final Latest checking;
     private final Latest reading;
     private final ReadOnlyObjectWrapper<State> state = new ReadOnlyObjectWrapper<>(new State.Loading(0));
@@ -68,7 +63,11 @@ final class RevisionViewModel implements AutoCloseable {
      * @param start the key or directory to select and expand
      */
     RevisionViewModel(
-            PastRevisions revisions, Key top, Key start, Background background, Function<Problem, String> sentences) {
+            PastRevisions revisions,
+            Key top,
+            Key start,
+            Background background,
+            Function<EtcdException, String> sentences) {
         this.revisions = revisions;
         this.top = top;
         this.background = background;
@@ -112,35 +111,39 @@ final class RevisionViewModel implements AutoCloseable {
     private void open(long revision, Duration quiet) {
         change(new State.Loading(revision));
         if (revision > 0) {
-            checking.run(quiet, () -> revisions.availability(revision), result -> checked(revision, result));
-            return;
+            check(revision, quiet);
+        } else {
+            checking.request(
+                    revisions::current,
+                    current -> show(current, current),
+                    failure -> change(new State.Failed(0, failure)));
         }
-        checking.run(revisions::current, result -> {
-            switch (result) {
-                case Result.Done<Long>(Long current) -> show(current, current);
-                case Result.Failed<Long>(Problem problem) -> change(new State.Failed(0, problem));
-            }
-        });
     }
 
-    private void checked(long revision, Result<Availability> result) {
-        switch (result) {
-            case Result.Done<Availability>(Availability.Available(long current)) -> {
+    private void check(long revision, Duration quiet) {
+        checking.request(
+                quiet,
+                () -> revisions.availability(revision),
+                availability -> checked(revision, availability),
+                failure -> change(new State.Failed(revision, failure)));
+    }
+
+    private void checked(long revision, Availability availability) {
+        switch (availability) {
+            case Availability.Available(long current) -> {
                 if (!(state.get() instanceof State.Shown)) {
                     show(revision, current);
                 }
             }
-            case Result.Done<Availability>(Availability.Compacted compacted) ->
-                change(new State.Compacted(revision, compacted.oldestRevision()));
-            case Result.Done<Availability>(Availability.Future(long current)) ->
-                change(new State.Future(revision, current));
-            case Result.Failed<Availability>(Problem problem) -> change(new State.Failed(revision, problem));
+            case Availability.Compacted compacted -> change(new State.Compacted(revision, compacted.oldestRevision()));
+            case Availability.Future(long current) -> change(new State.Future(revision, current));
         }
     }
 
     private void show(long revision, long current) {
-        KeyAccess keys = new CheckedKeys(revisions.keysAt(revision), revision);
+        KeyAccess keys = revisions.keysAt(revision);
         KeyTreeViewModel tree = new KeyTreeViewModel(top, false, keys, background, sentences);
+        tree.onReadFailure(failure -> background.mailbox().post(() -> readFailed(revision, failure)));
         tree.select(selected);
         change(new State.Shown(revision, current, tree));
         treeListeners = tree.selectedProperty()
@@ -169,7 +172,10 @@ final class RevisionViewModel implements AutoCloseable {
             value.set(new PastValue.None());
         } else {
             value.set(new PastValue.Loading());
-            reading.run(PastValue.QUIET, () -> PastValue.read(keys, key.get()), value::set);
+            reading.request(PastValue.QUIET, () -> PastValue.read(keys, key.get()), value::set, failure -> {
+                value.set(new PastValue.Failed(failure));
+                readFailed(state.get().revision(), failure);
+            });
         }
     }
 
@@ -186,50 +192,12 @@ final class RevisionViewModel implements AutoCloseable {
         state.set(next);
     }
 
-    /** The cluster may have been compacted, or restored from an older snapshot. */
-    private void rejected(long revision) {
-        if (state.get() instanceof State.Shown shown && shown.revision() == revision) {
-            checking.run(() -> revisions.availability(revision), result -> checked(revision, result));
-        }
-    }
-
-    /** Checks the revision again when the cluster rejects a read, whichever part of the tree sent it. Thread-safe. */
-    private final class CheckedKeys implements KeyAccess {
-        private final KeyAccess keys;
-        private final long revision;
-
-        CheckedKeys(KeyAccess keys, long revision) {
-            this.keys = keys;
-            this.revision = revision;
-        }
-
-        @Override
-        public ReadResult list(Key directory, Listing listing) {
-            ReadResult result = keys.list(directory, listing);
-            if (result instanceof ReadResult.Failed(Problem problem)) {
-                failed(problem);
-            }
-            return result;
-        }
-
-        @Override
-        public Result<List<KeyNode>> readAll(List<Key> wanted) throws InterruptedException {
-            Result<List<KeyNode>> result = keys.readAll(wanted);
-            if (result instanceof Result.Failed<List<KeyNode>>(Problem problem)) {
-                failed(problem);
-            }
-            return result;
-        }
-
-        @Override
-        public WriteResult write(Write write) {
-            return keys.write(write);
-        }
-
-        private void failed(Problem problem) {
-            if (problem instanceof Problem.Refused) {
-                background.mailbox().post(() -> rejected(revision));
-            }
+    /** After a rejected read, the cluster may have been compacted, or restored from an older snapshot. */
+    private void readFailed(long revision, EtcdException failure) {
+        if (failure instanceof RefusedException
+                && state.get() instanceof State.Shown shown
+                && shown.revision() == revision) {
+            check(revision, Duration.ZERO);
         }
     }
 }

@@ -1,9 +1,9 @@
 package io.e3fx.app.keys;
 
 import io.e3fx.app.fx.Background;
-import io.e3fx.app.session.KeyAccess;
-import io.e3fx.app.session.ReadResult;
+import io.e3fx.launcher.client.EtcdException;
 import io.e3fx.launcher.client.Key;
+import io.e3fx.launcher.client.KeyAccess.Lookup;
 import io.e3fx.launcher.client.KeyNode;
 import io.e3fx.launcher.client.Listing;
 import java.util.ArrayDeque;
@@ -40,12 +40,13 @@ final class DirectoryLoads {
      *
      * @param children its entries, if it was found
      */
-    record Loaded(ReadResult result, Children children, boolean isTooMany) {}
+    record Loaded(Lookup lookup, Children children, boolean isTooMany) {}
 
-    private final KeyAccess access;
+    private final TreeSource access;
     private final Background background;
     private final Consumer<Key> progressed;
     private final BiConsumer<Key, Loaded> done;
+    private final BiConsumer<Key, EtcdException> failed;
     private final Map<Key, Progress> progress = new HashMap<>();
     private final Map<Key, Subscription> running = new HashMap<>();
     private final Deque<Key> waiting = new ArrayDeque<>();
@@ -53,11 +54,17 @@ final class DirectoryLoads {
     /** In-flight reads whose response may predate a gap in the watch and must be discarded. */
     private final Set<Key> overtaken = new HashSet<>();
 
-    DirectoryLoads(KeyAccess access, Background background, Consumer<Key> progressed, BiConsumer<Key, Loaded> done) {
+    DirectoryLoads(
+            TreeSource access,
+            Background background,
+            Consumer<Key> progressed,
+            BiConsumer<Key, Loaded> done,
+            BiConsumer<Key, EtcdException> failed) {
         this.access = access;
         this.background = background;
         this.progressed = progressed;
         this.done = done;
+        this.failed = failed;
     }
 
     /** Puts the directory at the front of the queue. */
@@ -124,18 +131,21 @@ final class DirectoryLoads {
             Key directory = waiting.removeFirst();
             Collector collector = new Collector(directory);
             running.put(directory, Subscription.EMPTY);
-            Subscription task = background.runInterruptibly(collector::read, loaded -> loaded(directory, loaded));
+            Subscription task = background.request(
+                    collector::read,
+                    loaded -> finished(directory, () -> done.accept(directory, loaded)),
+                    failure -> finished(directory, () -> failed.accept(directory, failure)));
             running.computeIfPresent(directory, (_, _) -> task);
         }
     }
 
-    private void loaded(Key directory, Loaded loaded) {
+    private void finished(Key directory, Runnable report) {
         running.remove(directory);
         if (overtaken.remove(directory)) {
             waiting.addFirst(directory);
         } else {
             progress.remove(directory);
-            done.accept(directory, loaded);
+            report.run();
         }
         startWaiting();
     }
@@ -151,8 +161,8 @@ final class DirectoryLoads {
             this.directory = directory;
         }
 
-        Loaded read() {
-            ReadResult result = access.list(directory, this);
+        Loaded read() throws EtcdException, InterruptedException {
+            Lookup result = access.list(directory, this);
             List<TreeEntry> all = entries;
             entries = List.of();
             return new Loaded(result, Children.of(all), isTooMany);

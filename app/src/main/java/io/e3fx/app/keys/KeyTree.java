@@ -2,6 +2,7 @@ package io.e3fx.app.keys;
 
 import io.e3fx.launcher.client.Event;
 import io.e3fx.launcher.client.Key;
+import io.e3fx.launcher.client.v2.V2Names;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
@@ -78,7 +79,7 @@ public final class KeyTree {
 
     /** Whether listings omit this key. */
     boolean isHidden(Key key) {
-        return hasHiddenKeys && key.isHidden();
+        return hasHiddenKeys && V2Names.isHidden(key);
     }
 
     /** The directory, if it was loaded. */

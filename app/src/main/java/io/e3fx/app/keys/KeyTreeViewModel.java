@@ -1,12 +1,12 @@
 package io.e3fx.app.keys;
 
 import io.e3fx.app.fx.Background;
-import io.e3fx.app.session.KeyAccess;
-import io.e3fx.app.session.Problem;
-import io.e3fx.app.session.ReadResult;
 import io.e3fx.app.session.WatchUpdate;
+import io.e3fx.launcher.client.EtcdException;
 import io.e3fx.launcher.client.Event;
 import io.e3fx.launcher.client.Key;
+import io.e3fx.launcher.client.KeyAccess;
+import io.e3fx.launcher.client.KeyAccess.Lookup;
 import io.e3fx.launcher.client.KeyNode;
 import java.time.Duration;
 import java.time.Instant;
@@ -15,6 +15,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import javafx.beans.property.ReadOnlyObjectProperty;
@@ -52,7 +53,7 @@ public final class KeyTreeViewModel {
     private static final Duration PREVIEW_PAUSE = Duration.ofMillis(80);
 
     private final Key top;
-    private final Function<Problem, String> sentences;
+    private final Function<EtcdException, String> sentences;
     private final TreeSource source;
     private final DirectoryLoads loads;
     private final Rereads rereads;
@@ -72,7 +73,7 @@ public final class KeyTreeViewModel {
     private final List<Listener> listeners = new ArrayList<>();
 
     /** A tree of all keys. */
-    KeyTreeViewModel(KeyAccess access, Background background, Function<Problem, String> sentences) {
+    KeyTreeViewModel(KeyAccess access, Background background, Function<EtcdException, String> sentences) {
         this(Key.ROOT, true, access, background, sentences);
     }
 
@@ -88,19 +89,19 @@ public final class KeyTreeViewModel {
             boolean hasHiddenKeys,
             KeyAccess access,
             Background background,
-            Function<Problem, String> sentences) {
+            Function<EtcdException, String> sentences) {
         tree = new ReadOnlyObjectWrapper<>(KeyTree.empty(hasHiddenKeys));
         this.top = top;
         this.sentences = sentences;
         source = new TreeSource(access);
-        loads = new DirectoryLoads(source, background, _ -> showLines(), this::loaded);
+        loads = new DirectoryLoads(source, background, _ -> showLines(), this::loaded, this::notLoaded);
         rereads = new Rereads(source, background, tree::get, this::reread, directory -> loads.later(Set.of(directory)));
         previews = new RowPreviews(
                 source,
                 background,
                 load -> background.mailbox().postAfter(PREVIEW_PAUSE, load),
                 directory -> reread(
-                        directory.key(), new ReadResult.Found(directory.asDirectory(), directory.modRevision())));
+                        directory.key(), new Lookup(Optional.of(directory.asDirectory()), directory.modRevision())));
         filtering = new Filtering(background, tree::get, this::filtered);
         contents = new DirectoryContents(top, tree::get, filtering, loads);
         filter.subscribe(filtering::set);
@@ -318,6 +319,11 @@ public final class KeyTreeViewModel {
         reloadAfterGap();
     }
 
+    /** Reports each failed read of keys, on the thread that sent it. */
+    public void onReadFailure(Consumer<EtcdException> listener) {
+        source.onFailure(listener);
+    }
+
     private void reloadAfterGap() {
         tree.set(tree.get().afterGap());
         outdated.addAll(tree.get().loadedDirectories());
@@ -395,39 +401,41 @@ public final class KeyTreeViewModel {
 
     private void loaded(Key directory, DirectoryLoads.Loaded loaded) {
         contents.forgetRemark(directory);
-        if (!(loaded.result() instanceof ReadResult.Failed)) {
-            outdated.remove(directory);
+        outdated.remove(directory);
+        Lookup lookup = loaded.lookup();
+        if (lookup.node().isPresent() && loaded.isTooMany()) {
+            contents.remark(directory, new TreeRow.Nothing(directory, TreeRow.Reason.TOO_MANY));
+        } else if (lookup.node().filter(KeyNode::isDirectory).isPresent()) {
+            tree.set(tree.get().loaded(directory, loaded.children(), lookup.revision()));
+            closeGone(directory);
+            rereads.directoryLoaded(directory);
+        } else {
+            update(directory, lookup);
         }
-        switch (loaded.result()) {
-            case ReadResult.Found _
-            when loaded.isTooMany() ->
-                contents.remark(directory, new TreeRow.Nothing(directory, TreeRow.Reason.TOO_MANY));
-            case ReadResult.Found found
-            when found.node().isDirectory() -> {
-                tree.set(tree.get().loaded(directory, loaded.children(), found.etcdIndex()));
-                closeGone(directory);
-                rereads.directoryLoaded(directory);
-            }
-            case ReadResult.Found found -> tree.set(tree.get().reread(TreeEntry.of(found.node()), found.etcdIndex()));
-            case ReadResult.Missing missing -> tree.set(tree.get().missing(directory, missing.etcdIndex()));
-            case ReadResult.Failed failed -> {
-                if (tree.get().directory(directory).isEmpty()) {
-                    contents.remark(directory, new TreeRow.Unreadable(directory, sentences.apply(failed.problem())));
-                }
-            }
-        }
-        Set<Key> touched = new HashSet<>(Set.of(directory));
-        touched.add(directory.parent());
-        changed(touched, Set.of());
+        changedWithParent(directory);
     }
 
-    private void reread(Key key, ReadResult result) {
-        KeyTree before = tree.get();
-        switch (result) {
-            case ReadResult.Found found -> tree.set(before.reread(TreeEntry.of(found.node()), found.etcdIndex()));
-            case ReadResult.Missing missing -> tree.set(before.missing(key, missing.etcdIndex()));
-            case ReadResult.Failed _ -> {}
+    private void notLoaded(Key directory, EtcdException failure) {
+        contents.forgetRemark(directory);
+        if (tree.get().directory(directory).isEmpty()) {
+            contents.remark(directory, new TreeRow.Unreadable(directory, sentences.apply(failure)));
         }
+        changedWithParent(directory);
+    }
+
+    private void changedWithParent(Key directory) {
+        changed(Set.copyOf(List.of(directory, directory.parent())), Set.of());
+    }
+
+    private void update(Key key, Lookup lookup) {
+        tree.set(lookup.node()
+                .map(node -> tree.get().reread(TreeEntry.of(node), lookup.revision()))
+                .orElseGet(() -> tree.get().missing(key, lookup.revision())));
+    }
+
+    private void reread(Key key, Lookup lookup) {
+        KeyTree before = tree.get();
+        update(key, lookup);
         if (!before.entry(key).equals(tree.get().entry(key))) {
             changed(Set.of(key.parent()), Set.of());
         }

@@ -1,8 +1,8 @@
 package io.e3fx.app.keys;
 
 import io.e3fx.app.fx.Background;
-import io.e3fx.app.session.KeyAccess;
-import io.e3fx.app.session.Result;
+import io.e3fx.launcher.client.EtcdException;
+import io.e3fx.launcher.client.KeyAccess;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
@@ -27,9 +27,19 @@ public final class LeaseExpirations {
     private static final Duration RETRY = Duration.ofSeconds(5);
 
     /** The expiration is absent if the user may not read the lease, or the request failed. */
-    private record Known(Optional<Instant> expiration, Instant nextRead) {}
+    private record Known(Optional<Instant> expiration, Instant nextRead) {
+        Known(Optional<Instant> expiration) {
+            this(expiration, expiration.orElse(Instant.MAX));
+        }
+    }
 
-    private final KeyAccess access;
+    /** See {@link KeyAccess#leaseExpiration}. */
+    @FunctionalInterface
+    interface Source {
+        Optional<Instant> leaseExpiration(long lease) throws EtcdException, InterruptedException;
+    }
+
+    private final Source access;
     private final Background background;
     private final Runnable changed;
     private final SequencedMap<Long, Known> known = new LinkedHashMap<>();
@@ -43,6 +53,10 @@ public final class LeaseExpirations {
      * @param changed called after each response; may call {@link #load} for more
      */
     public LeaseExpirations(KeyAccess access, Background background, Runnable changed) {
+        this(access::leaseExpiration, background, changed);
+    }
+
+    LeaseExpirations(Source access, Background background, Runnable changed) {
         this.access = access;
         this.background = background;
         this.changed = changed;
@@ -68,23 +82,22 @@ public final class LeaseExpirations {
             if (inFlight.size() < MAX_IN_FLIGHT && isDue(lease)) {
                 tokens--;
                 inFlight.add(lease);
-                var _ = background.runInterruptibly(
-                        () -> access.leaseExpiration(lease), result -> loaded(lease, result));
+                var _ = background.request(
+                        () -> access.leaseExpiration(lease),
+                        end -> loaded(lease, new Known(end)),
+                        _ -> loaded(lease, new Known(of(lease), now.plus(RETRY))));
             }
         }
     }
 
-    private void loaded(long lease, Result<Optional<Instant>> result) {
+    private void loaded(long lease, Known next) {
         inFlight.remove(lease);
-        switch (result) {
-            case Result.Done<Optional<Instant>>(Optional<Instant> end) -> put(lease, end);
-            case Result.Failed<Optional<Instant>> _ -> store(lease, new Known(of(lease), now.plus(RETRY)));
-        }
+        store(lease, next);
         changed.run();
     }
 
     void put(long lease, Optional<Instant> expiration) {
-        store(lease, new Known(expiration, expiration.orElse(Instant.MAX)));
+        store(lease, new Known(expiration));
     }
 
     private void store(long lease, Known next) {

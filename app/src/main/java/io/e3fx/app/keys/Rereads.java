@@ -1,10 +1,9 @@
 package io.e3fx.app.keys;
 
 import io.e3fx.app.fx.Background;
-import io.e3fx.app.session.KeyAccess;
-import io.e3fx.app.session.ReadResult;
 import io.e3fx.launcher.client.Key;
-import io.e3fx.launcher.client.KeyNode;
+import io.e3fx.launcher.client.KeyAccess.Lookup;
+import io.e3fx.launcher.client.Listing;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -46,10 +45,10 @@ final class Rereads {
     /** The polling interval for a key that is overdue but unchanged, which clock skew can cause. */
     private static final Duration OVERDUE_INTERVAL = Duration.ofSeconds(15);
 
-    private final KeyAccess access;
+    private final TreeSource access;
     private final Background background;
     private final Supplier<KeyTree> tree;
-    private final BiConsumer<Key, ReadResult> done;
+    private final BiConsumer<Key, Lookup> done;
     private final Consumer<Key> readDirectory;
     private final Set<Key> hidden = new LinkedHashSet<>();
     private final Set<Key> running = new HashSet<>();
@@ -59,14 +58,14 @@ final class Rereads {
     /**
      * Creates the poller for one tree.
      *
-     * @param done receives the result of each read
+     * @param done receives the result of each successful read
      * @param readDirectory reloads a whole directory
      */
     Rereads(
-            KeyAccess access,
+            TreeSource access,
             Background background,
             Supplier<KeyTree> tree,
-            BiConsumer<Key, ReadResult> done,
+            BiConsumer<Key, Lookup> done,
             Consumer<Key> readDirectory) {
         this.access = access;
         this.background = background;
@@ -139,24 +138,28 @@ final class Rereads {
     }
 
     /** Whether the key's expiration has changed. If so, it is polled without backoff when the new TTL elapses. */
-    private boolean isRenewed(Key key, ReadResult result) {
-        return result instanceof ReadResult.Found(KeyNode node, long _)
-                && !node.expiration().equals(tree.get().entry(key).flatMap(TreeEntry::expiration));
+    private boolean isRenewed(Key key, Lookup result) {
+        return result.node()
+                .filter(node -> !node.expiration().equals(tree.get().entry(key).flatMap(TreeEntry::expiration)))
+                .isPresent();
     }
 
     private void read(Key key) {
         if (!running.add(key)) {
             return;
         }
-        background.run(() -> access.read(key), result -> {
-            running.remove(key);
-            if (result instanceof ReadResult.Missing) {
-                hidden.remove(key);
-            }
-            if (isRenewed(key, result)) {
-                nextTimes.remove(key);
-            }
-            done.accept(key, result);
-        });
+        var _ = background.request(
+                () -> access.list(key, Listing.NONE),
+                result -> {
+                    running.remove(key);
+                    if (result.node().isEmpty()) {
+                        hidden.remove(key);
+                    }
+                    if (isRenewed(key, result)) {
+                        nextTimes.remove(key);
+                    }
+                    done.accept(key, result);
+                },
+                _ -> running.remove(key));
     }
 }

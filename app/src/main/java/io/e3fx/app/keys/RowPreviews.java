@@ -1,9 +1,8 @@
 package io.e3fx.app.keys;
 
 import io.e3fx.app.fx.Background;
-import io.e3fx.app.session.KeyAccess;
-import io.e3fx.app.session.Result;
 import io.e3fx.launcher.client.Bytes;
+import io.e3fx.launcher.client.EtcdException;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
 import java.time.Instant;
@@ -52,7 +51,7 @@ final class RowPreviews {
 
     private record Batch(Map<Key, TreeEntry> entries, int largestValueBytes) {}
 
-    private final KeyAccess access;
+    private final TreeSource access;
     private final Background background;
     private final Executor afterPause;
     private final Consumer<TreeEntry> directoryFound;
@@ -72,12 +71,12 @@ final class RowPreviews {
      * @param afterPause runs an action on the FX thread after a short pause, which coalesces scrolling
      * @param directoryFound receives a listed key whose value shows that it stands for a directory
      */
-    RowPreviews(KeyAccess access, Background background, Executor afterPause, Consumer<TreeEntry> directoryFound) {
+    RowPreviews(TreeSource access, Background background, Executor afterPause, Consumer<TreeEntry> directoryFound) {
         this.access = access;
         this.background = background;
         this.afterPause = afterPause;
         this.directoryFound = directoryFound;
-        this.leases = new LeaseExpirations(access, background, this::responded);
+        this.leases = new LeaseExpirations(access::leaseExpiration, background, this::responded);
     }
 
     Subscription add(Viewport viewport) {
@@ -181,28 +180,30 @@ final class RowPreviews {
         }
         isReading = true;
         int started = generation;
-        var _ = background.runInterruptibly(() -> fetch(wanted), batch -> {
-            isReading = false;
-            if (started == generation) {
-                batch.ifPresentOrElse(found -> store(wanted, found), () -> ticksUntilRetry = RETRY_TICKS);
-            }
-            responded();
-        });
+        var _ = background.request(
+                () -> fetch(wanted),
+                batch -> finished(started, () -> store(wanted, batch)),
+                _ -> finished(started, () -> ticksUntilRetry = RETRY_TICKS));
+    }
+
+    private void finished(int startedGeneration, Runnable update) {
+        isReading = false;
+        if (startedGeneration == generation) {
+            update.run();
+        }
+        responded();
     }
 
     /** Runs in the background. */
-    private Optional<Batch> fetch(List<Version> wanted) throws InterruptedException {
-        if (!(access.readAll(wanted.stream().map(Version::key).toList())
-                instanceof Result.Done<List<KeyNode>>(List<KeyNode> nodes))) {
-            return Optional.empty();
-        }
+    private Batch fetch(List<Version> wanted) throws EtcdException, InterruptedException {
+        List<KeyNode> nodes = access.readAll(wanted.stream().map(Version::key).toList());
         Map<Key, TreeEntry> entries = new HashMap<>();
         int largest = 1;
         for (KeyNode node : nodes) {
             entries.put(node.key(), node.isDirectoryMarker() ? TreeEntry.marked(node) : TreeEntry.of(node));
             largest = Math.max(largest, node.value().map(Bytes::size).orElse(0));
         }
-        return Optional.of(new Batch(entries, largest));
+        return new Batch(entries, largest);
     }
 
     /** A key that was deleted or changed since its row was listed stays blank until its event arrives. */

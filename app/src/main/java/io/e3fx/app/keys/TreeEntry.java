@@ -4,6 +4,7 @@ import io.e3fx.app.formats.ByteKind;
 import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
+import io.e3fx.launcher.client.v2.V2Names;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -86,7 +87,7 @@ public record TreeEntry(
 
     /** Whether listings omit this entry. */
     public boolean isHidden() {
-        return key.isHidden();
+        return V2Names.isHidden(key);
     }
 
     /** The start of a value in one line, or the summary of a Kubernetes value; empty for other binary data. */

@@ -1,21 +1,20 @@
 package io.e3fx.app.keys;
 
-import io.e3fx.app.session.KeyAccess;
-import io.e3fx.app.session.ReadResult;
-import io.e3fx.app.session.Result;
-import io.e3fx.app.session.WriteResult;
+import io.e3fx.launcher.client.EtcdException;
 import io.e3fx.launcher.client.Key;
+import io.e3fx.launcher.client.KeyAccess;
 import io.e3fx.launcher.client.KeyNode;
 import io.e3fx.launcher.client.Listing;
-import io.e3fx.launcher.client.Write;
+import io.e3fx.launcher.client.Retries;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /** A replaceable source of keys for a tree. Thread-safe. */
-final class TreeSource implements KeyAccess {
-
+final class TreeSource {
     private volatile KeyAccess keys;
+    private volatile Consumer<EtcdException> failed = _ -> {};
 
     TreeSource(KeyAccess keys) {
         this.keys = keys;
@@ -25,28 +24,28 @@ final class TreeSource implements KeyAccess {
         keys = other;
     }
 
-    @Override
-    public ReadResult list(Key directory, Listing listing) {
-        return keys.list(directory, listing);
+    void onFailure(Consumer<EtcdException> listener) {
+        failed = listener;
     }
 
-    @Override
-    public ReadResult read(Key key) {
-        return keys.read(key);
+    KeyAccess.Lookup list(Key directory, Listing listing) throws EtcdException, InterruptedException {
+        return observed(() -> keys.list(directory, listing));
     }
 
-    @Override
-    public Result<List<KeyNode>> readAll(List<Key> wanted) throws InterruptedException {
-        return keys.readAll(wanted);
+    List<KeyNode> readAll(List<Key> wanted) throws EtcdException, InterruptedException {
+        return observed(() -> keys.readAll(wanted));
     }
 
-    @Override
-    public Result<Optional<Instant>> leaseExpiration(long lease) throws InterruptedException {
+    Optional<Instant> leaseExpiration(long lease) throws EtcdException, InterruptedException {
         return keys.leaseExpiration(lease);
     }
 
-    @Override
-    public WriteResult write(Write write) {
-        throw new UnsupportedOperationException("a tree only reads");
+    private <T> T observed(Retries.Call<T> read) throws EtcdException, InterruptedException {
+        try {
+            return read.call();
+        } catch (EtcdException failure) {
+            failed.accept(failure);
+            throw failure;
+        }
     }
 }

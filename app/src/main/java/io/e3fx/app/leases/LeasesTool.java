@@ -10,9 +10,8 @@ import io.e3fx.app.page.Page;
 import io.e3fx.app.page.PageContext;
 import io.e3fx.app.page.Tool;
 import io.e3fx.app.page.ToolPanes;
-import io.e3fx.app.session.Problem;
-import io.e3fx.app.session.Result;
 import io.e3fx.icons.Icon;
+import io.e3fx.launcher.client.EtcdException;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.Lease;
 import java.util.List;
@@ -118,21 +117,20 @@ public final class LeasesTool implements LeasesView.Actions, Tool {
         page.safeguard()
                 .beforeChanging(
                         lease.keys(),
-                        () -> model.ifPresent(leases -> leases.revoke(lease, result -> revoked(lease, result))));
+                        () -> model.ifPresent(leases -> leases.revoke(
+                                lease,
+                                changed -> revoked(lease, changed),
+                                failure -> page.host()
+                                        .warn(page.context().sentences().apply(failure)))));
     }
 
-    private void revoked(Lease lease, Result<Optional<Lease>> result) {
-        switch (result) {
-            case Result.Done<Optional<Lease>>(Optional<Lease> other)
-            when other.isPresent() -> ask(other.get(), "revoke.changed");
-            case Result.Done<Optional<Lease>> _ ->
-                page.host().toast(page.text("revoke.done", lease.name(), lease.keyCount()));
-            case Result.Failed<Optional<Lease>>(Problem why) ->
-                page.host().warn(page.context().sentences().apply(why));
-        }
+    private void revoked(Lease lease, Optional<Lease> changed) {
+        changed.ifPresentOrElse(
+                current -> ask(current, "revoke.changed"),
+                () -> page.host().toast(page.text("revoke.done", lease.name(), lease.keyCount())));
     }
 
-    private void ended(long id, Optional<Problem> why) {
+    private void ended(long id, Optional<EtcdException> why) {
         page.host()
                 .warn(page.text(
                         "leases.ended",

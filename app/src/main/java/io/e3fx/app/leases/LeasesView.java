@@ -9,12 +9,12 @@ import io.e3fx.app.fx.Texts;
 import io.e3fx.app.fx.Ticking;
 import io.e3fx.app.fx.TtlText;
 import io.e3fx.app.session.ClusterLeases;
-import io.e3fx.app.session.Problem;
 import io.e3fx.app.session.ProblemTexts;
-import io.e3fx.app.session.Result;
 import io.e3fx.icons.Icon;
+import io.e3fx.launcher.client.EtcdException;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.Lease;
+import io.e3fx.launcher.client.UnexpectedReplyException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -205,16 +205,17 @@ public final class LeasesView extends BorderPane implements AutoCloseable {
         problem.setText(typed.isPresent() ? "" : texts.get("ttl.wrong"));
         typed.ifPresent(granted -> {
             grant.setDisable(true);
-            model.grant(granted, this::granted);
+            model.grant(
+                    granted,
+                    () -> {
+                        grant.setDisable(isReadOnly);
+                        time.clear();
+                    },
+                    failure -> {
+                        grant.setDisable(isReadOnly);
+                        problem.setText(sentence(failure));
+                    });
         });
-    }
-
-    private void granted(Result<Long> result) {
-        grant.setDisable(isReadOnly);
-        switch (result) {
-            case Result.Done<Long> _ -> time.clear();
-            case Result.Failed<Long>(Problem why) -> problem.setText(sentence(why));
-        }
     }
 
     /** A lease that was selected elsewhere, or was just granted, must not be hidden by the filter. */
@@ -278,7 +279,7 @@ public final class LeasesView extends BorderPane implements AutoCloseable {
     }
 
     private void showRemark() {
-        Optional<Problem> why = model.problemProperty().get();
+        Optional<EtcdException> why = model.problemProperty().get();
         Optional<ClusterLeases.Listed> listed = model.listedProperty().get();
         int leftOut = listed.map(ClusterLeases.Listed::leftOut).orElse(0);
         empty.say(
@@ -296,8 +297,8 @@ public final class LeasesView extends BorderPane implements AutoCloseable {
         Nodes.show(remark, !remark.getText().isEmpty());
     }
 
-    private String sentence(Problem why) {
-        return why instanceof Problem.NotEtcd reply && reply.httpStatus() == NOT_IMPLEMENTED
+    private String sentence(EtcdException why) {
+        return why instanceof UnexpectedReplyException reply && reply.httpStatus() == NOT_IMPLEMENTED
                 ? texts.get("leases.unknown")
                 : sentences.apply(why);
     }

@@ -4,8 +4,7 @@ import io.e3fx.app.fx.Background;
 import io.e3fx.app.fx.Latest;
 import io.e3fx.app.session.ClusterLeases;
 import io.e3fx.app.session.Polling;
-import io.e3fx.app.session.Problem;
-import io.e3fx.app.session.Result;
+import io.e3fx.launcher.client.EtcdException;
 import io.e3fx.launcher.client.Lease;
 import io.e3fx.launcher.client.Scheduler;
 import java.time.Duration;
@@ -34,11 +33,12 @@ public final class LeasesViewModel implements AutoCloseable {
     private final ClusterLeases leases;
     private final Background background;
     private final InstantSource clock;
-    private BiConsumer<? super Long, ? super Optional<Problem>> ended = (_, _) -> {};
+    private BiConsumer<? super Long, ? super Optional<EtcdException>> ended = (_, _) -> {};
     private final Latest reading;
     private final ReadOnlyObjectWrapper<Optional<ClusterLeases.Listed>> listed =
             new ReadOnlyObjectWrapper<>(Optional.empty());
-    private final ReadOnlyObjectWrapper<Optional<Problem>> problem = new ReadOnlyObjectWrapper<>(Optional.empty());
+    private final ReadOnlyObjectWrapper<Optional<EtcdException>> problem =
+            new ReadOnlyObjectWrapper<>(Optional.empty());
     private final ReadOnlyObjectWrapper<Optional<Long>> chosen = new ReadOnlyObjectWrapper<>(Optional.empty());
     private final ReadOnlyObjectWrapper<Set<Long>> kept = new ReadOnlyObjectWrapper<>(Set.of());
     private final ReadOnlyObjectWrapper<Instant> now;
@@ -61,7 +61,7 @@ public final class LeasesViewModel implements AutoCloseable {
      * Sets the listener for keep-alives that stop unexpectedly. It receives the lease ID and the failure, which is
      * empty if the lease no longer exists.
      */
-    public void onEnded(BiConsumer<? super Long, ? super Optional<Problem>> listener) {
+    public void onEnded(BiConsumer<? super Long, ? super Optional<EtcdException>> listener) {
         ended = listener;
     }
 
@@ -71,7 +71,7 @@ public final class LeasesViewModel implements AutoCloseable {
     }
 
     /** The failure of the last read, if any. */
-    public ReadOnlyObjectProperty<Optional<Problem>> problemProperty() {
+    public ReadOnlyObjectProperty<Optional<EtcdException>> problemProperty() {
         return problem.getReadOnlyProperty();
     }
 
@@ -106,29 +106,36 @@ public final class LeasesViewModel implements AutoCloseable {
         }
     }
 
-    /**
-     * Grants a lease and selects it.
-     *
-     * @param done receives the lease ID or the failure
-     */
-    public void grant(Duration time, Consumer<? super Result<Long>> done) {
-        var _ = background.runInterruptibly(() -> leases.grant(time), result -> {
-            if (result instanceof Result.Done<Long>(Long id)) {
-                choose(id);
-            }
-            done.accept(result);
-        });
+    /** Grants a lease and selects it. */
+    public void grant(Duration time, Runnable done, Consumer<EtcdException> failed) {
+        var _ = background.request(
+                () -> leases.grant(time),
+                id -> {
+                    choose(id);
+                    done.run();
+                },
+                failed);
     }
 
     /** Keeps renewing a lease until {@link #release} or {@link #close()} is called. */
     public void keepAlive(long id) {
         if (!renewals.containsKey(id)) {
-            renewals.put(id, background.runInterruptibly(() -> leases.keepAlive(id), why -> {
-                release(id);
-                ended.accept(id, why);
-            }));
+            renewals.put(
+                    id,
+                    background.request(
+                            () -> {
+                                leases.keepAlive(id);
+                                return id;
+                            },
+                            _ -> renewalEnded(id, Optional.empty()),
+                            failure -> renewalEnded(id, Optional.of(failure))));
             kept.set(Set.copyOf(renewals.keySet()));
         }
+    }
+
+    private void renewalEnded(long id, Optional<EtcdException> failure) {
+        release(id);
+        ended.accept(id, failure);
     }
 
     /** Stops renewing a lease, so that it can expire. */
@@ -146,17 +153,26 @@ public final class LeasesViewModel implements AutoCloseable {
      *
      * @param done receives the result of {@link ClusterLeases#revoke}
      */
-    public void revoke(Lease shown, Consumer<? super Result<Optional<Lease>>> done) {
+    public void revoke(Lease shown, Consumer<Optional<Lease>> done, Consumer<EtcdException> failed) {
         boolean wasKept = kept.get().contains(shown.id());
         release(shown.id());
-        var _ = background.runInterruptibly(() -> leases.revoke(shown), result -> {
-            boolean isRevoked = result instanceof Result.Done<Optional<Lease>>(var other) && other.isEmpty();
-            if (wasKept && !isRevoked) {
-                keepAlive(shown.id());
-            }
-            read();
-            done.accept(result);
-        });
+        var _ = background.request(
+                () -> leases.revoke(shown),
+                changed -> {
+                    afterRevoke(shown, wasKept && changed.isPresent());
+                    done.accept(changed);
+                },
+                failure -> {
+                    afterRevoke(shown, wasKept);
+                    failed.accept(failure);
+                });
+    }
+
+    private void afterRevoke(Lease lease, boolean resumesRenewal) {
+        if (resumesRenewal) {
+            keepAlive(lease.id());
+        }
+        read();
     }
 
     @Override
@@ -173,19 +189,17 @@ public final class LeasesViewModel implements AutoCloseable {
     private void read() {
         next = Instant.MAX;
         Instant began = clock.instant();
-        reading.run(() -> Polling.read(leases::list), result -> show(result, began));
+        reading.request(
+                () -> Polling.read(leases::list),
+                found -> show(Optional.of(found), Optional.empty(), began),
+                failure -> show(listed.get(), Optional.of(failure), began));
     }
 
-    private void show(Result<ClusterLeases.Listed> result, Instant began) {
+    private void show(Optional<ClusterLeases.Listed> found, Optional<EtcdException> failure, Instant began) {
         Instant end = clock.instant();
         now.set(end);
-        switch (result) {
-            case Result.Done<ClusterLeases.Listed>(ClusterLeases.Listed found) -> {
-                problem.set(Optional.empty());
-                listed.set(Optional.of(found));
-            }
-            case Result.Failed<ClusterLeases.Listed>(Problem why) -> problem.set(Optional.of(why));
-        }
+        problem.set(failure);
+        listed.set(found);
         next = end.plus(pause(end, Duration.between(began, end)));
     }
 

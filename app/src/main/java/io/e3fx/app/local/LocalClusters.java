@@ -115,12 +115,16 @@ public final class LocalClusters implements AutoCloseable {
     public void look() {
         if (!isLooking && !isClosed) {
             isLooking = true;
-            background.poll(() -> all(home), () -> isLooking = false, found -> {
-                if (!found.equals(known.get())) {
-                    known.set(found);
-                    usual().lookForAddresses();
-                }
-            });
+            background.poll(
+                    () -> all(home),
+                    () -> isLooking = false,
+                    found -> {
+                        if (!found.equals(known.get())) {
+                            known.set(found);
+                            usual().lookForAddresses();
+                        }
+                    },
+                    _ -> {});
         }
     }
 

@@ -47,7 +47,7 @@ final class LocalFaults {
         if (!isReading && now.isAfter(nextRead)) {
             isReading = true;
             nextRead = now.plus(MAX_AGE);
-            background.poll(read, () -> isReading = false, found -> faults = found);
+            background.poll(read::get, () -> isReading = false, found -> faults = found, _ -> {});
         }
         return faults.stream().filter(fault -> fault.endsAt().isAfter(now)).toList();
     }

@@ -214,7 +214,8 @@ public final class LocalViewModel implements MemberActions, AutoCloseable {
         }
         if (!isLooking) {
             isLooking = true;
-            background.poll(control::standsStill, () -> isLooking = false, nothingRuns -> standsStill = nothingRuns);
+            background.poll(
+                    control::standsStill, () -> isLooking = false, nothingRuns -> standsStill = nothingRuns, _ -> {});
         }
         return standsStill;
     }

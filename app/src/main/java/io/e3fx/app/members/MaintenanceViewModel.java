@@ -5,13 +5,14 @@ import io.e3fx.app.fx.FxBatch;
 import io.e3fx.app.fx.Texts;
 import io.e3fx.app.session.ClusterMaintenance;
 import io.e3fx.app.session.ClusterMaintenance.Defragmented;
+import io.e3fx.app.session.ClusterMaintenance.Outcome;
 import io.e3fx.app.session.ClusterMaintenance.Overview;
-import io.e3fx.app.session.ClusterMaintenance.Result;
 import io.e3fx.app.session.ClusterView;
 import io.e3fx.app.session.MaintenanceMembers;
 import io.e3fx.app.session.MemberView;
-import io.e3fx.app.session.Problem;
 import io.e3fx.app.session.ProblemTexts;
+import io.e3fx.launcher.client.EtcdException;
+import io.e3fx.launcher.client.UnexpectedReplyException;
 import io.e3fx.text.Sizes;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -19,7 +20,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import javafx.beans.property.ReadOnlyObjectProperty;
@@ -57,6 +57,10 @@ public final class MaintenanceViewModel implements AutoCloseable {
      * @param isEnding whether cancellation was requested
      */
     public record Progress(Action action, String member, double share, boolean isEnding) {}
+
+    private interface Operation {
+        Outcome run(ClusterMaintenance.Monitor monitor) throws EtcdException;
+    }
 
     private static final Duration PAUSE = Duration.ofSeconds(2);
     private static final int NOT_IMPLEMENTED = 501;
@@ -120,7 +124,8 @@ public final class MaintenanceViewModel implements AutoCloseable {
         background.poll(
                 () -> maintenance.look(now),
                 () -> background.mailbox().postAfter(PAUSE, this::askAgain),
-                overview::set);
+                overview::set,
+                _ -> {});
     }
 
     void look(Runnable then) {
@@ -284,7 +289,7 @@ public final class MaintenanceViewModel implements AutoCloseable {
      *
      * @param done describes what was completed, even if the operation stopped early
      */
-    private void start(Action action, Function<ClusterMaintenance.Monitor, Result> work, Supplier<String> done) {
+    private void start(Action action, Operation work, Supplier<String> done) {
         isEnded = false;
         outcome.set("");
         progress.set(Optional.of(new Progress(action, "", 0, false)));
@@ -294,22 +299,30 @@ public final class MaintenanceViewModel implements AutoCloseable {
             }
         });
         List<MemberView> skipped = action.hasSteps() ? members().skipped() : List.of();
-        background.run(() -> work.apply(new Steps(action, steps)), result -> {
-            progress.set(Optional.empty());
-            outcome.set(words(action, result, done, skipped));
-            look(() -> {});
-        });
+        var _ = background.request(
+                () -> work.run(new Steps(action, steps)),
+                result -> finish(words(action, result, done, skipped)),
+                failure -> finish(
+                        failure instanceof UnexpectedReplyException reply && reply.httpStatus() == NOT_IMPLEMENTED
+                                ? texts.get("maintenance.none")
+                                : sentences.apply(failure) + partly(action, done)));
     }
 
-    private String words(Action action, Result result, Supplier<String> done, List<MemberView> notReady) {
+    private void finish(String report) {
+        progress.set(Optional.empty());
+        outcome.set(report);
+        look(() -> {});
+    }
+
+    private String words(Action action, Outcome result, Supplier<String> done, List<MemberView> notReady) {
         // Without quorum, a snapshot comes from a member that is not ready.
         String skipped = skipped(notReady.stream()
-                .filter(member ->
-                        !(result instanceof Result.Saved saved && saved.member().equals(member.name())))
+                .filter(member -> !(result instanceof Outcome.Saved saved
+                        && saved.member().equals(member.name())))
                 .toList());
         return switch (result) {
-            case Result.Done _ -> texts.join(done.get(), skipped);
-            case Result.Saved(Path file, String member, long revision, boolean isCurrent) ->
+            case Outcome.Done _ -> texts.join(done.get(), skipped);
+            case Outcome.Saved(Path file, String member, long revision, boolean isCurrent) ->
                 texts.join(
                         texts.get(
                                 isCurrent ? "maintenance.SNAPSHOT.done" : "maintenance.SNAPSHOT.unconfirmed",
@@ -317,27 +330,25 @@ public final class MaintenanceViewModel implements AutoCloseable {
                                 member,
                                 Texts.number(revision)),
                         skipped);
-            case Result.Outdated(String member, long revision, long clusterRevision) ->
+            case Outcome.Outdated(String member, long revision, long clusterRevision) ->
                 texts.get(
                         "maintenance.SNAPSHOT.outdated", member, Texts.number(revision), Texts.number(clusterRevision));
-            case Result.Corrupt(String member, String details) ->
+            case Outcome.Corrupt(String member, String details) ->
                 texts.get("maintenance.SNAPSHOT.corrupt", member, details);
-            case Result.Ended _ -> texts.get("maintenance.ended") + partly(action, done);
-            case Result.Failed(Problem.NotEtcd(int status, String _))
-            when status == NOT_IMPLEMENTED -> texts.get("maintenance.none");
-            case Result.Failed(Problem problem) -> sentences.apply(problem) + partly(action, done);
-            case Result.NotWritten(String details) -> texts.get("maintenance.notWritten", details);
-            case Result.Unreachable(List<MemberView> members) ->
+            case Outcome.Ended _ -> texts.get("maintenance.ended") + partly(action, done);
+
+            case Outcome.NotWritten(String details) -> texts.get("maintenance.notWritten", details);
+            case Outcome.Unreachable(List<MemberView> members) ->
                 texts.join(
                         texts.get("maintenance.notDone"),
                         texts.get("maintenance.missing", withReasons(members)),
                         action == Action.RECLAIM ? texts.get("maintenance.RECLAIM.unreachable") : "");
-            case Result.OverQuota(String member, long bytes, long quotaBytes) ->
+            case Outcome.OverQuota(String member, long bytes, long quotaBytes) ->
                 texts.join(
                         texts.get("maintenance.RECLAIM.overQuota", member, Sizes.text(bytes), Sizes.text(quotaBytes)),
                         done.get(),
                         skipped);
-            case Result.Disarmed(boolean isQuotaKnown) ->
+            case Outcome.Disarmed(boolean isQuotaKnown) ->
                 texts.join(
                         texts.get(
                                 isQuotaKnown

@@ -5,7 +5,8 @@ import io.e3fx.app.fx.Subscriptions;
 import io.e3fx.app.fx.Texts;
 import io.e3fx.app.session.ClusterView;
 import io.e3fx.app.session.MemberView;
-import io.e3fx.app.session.Problem;
+import io.e3fx.launcher.client.EtcdException;
+import io.e3fx.launcher.client.EtcdException.Reason;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
@@ -119,11 +120,13 @@ public final class MembersView extends HBox implements AutoCloseable {
             return texts.get("members.leader", leader.get().name());
         }
         if (cluster.members().isEmpty()) {
-            if (cluster.problem().filter(Problem.NotEtcd.class::isInstance).isPresent()) {
+            if (cluster.problem().filter(failure -> failure.is(Reason.NOT_ETCD)).isPresent()) {
                 return texts.get("members.failed");
             }
             return texts.get(
-                    cluster.problem().filter(Problem::needsLogin).isPresent() ? "members.login" : "members.asking");
+                    cluster.problem().filter(EtcdException::needsLogin).isPresent()
+                            ? "members.login"
+                            : "members.asking");
         }
         if (cluster.upCount() == 0 && cluster.hasUnreachable()) {
             return texts.get("members.leaderUnknown");

@@ -1,23 +1,24 @@
 package io.e3fx.app.operations;
 
-import io.e3fx.app.changes.KeyTally;
-import io.e3fx.app.changes.KeyTally.Effect;
+import io.e3fx.app.fx.Latest;
 import io.e3fx.app.fx.Nodes;
 import io.e3fx.app.fx.RequestDialog;
 import io.e3fx.app.fx.Texts;
 import io.e3fx.app.page.PageContext;
-import io.e3fx.app.session.KeyAccess;
-import io.e3fx.app.session.Problem;
-import io.e3fx.app.session.Result;
-import io.e3fx.app.session.WriteResult;
 import io.e3fx.icons.Icon;
-import io.e3fx.launcher.client.Condition;
+import io.e3fx.keyspace.plan.Plan;
+import io.e3fx.keyspace.plan.Planner;
+import io.e3fx.keyspace.task.KeyTally;
+import io.e3fx.keyspace.task.KeyTally.Effect;
+import io.e3fx.launcher.client.EtcdException;
+import io.e3fx.launcher.client.Guard;
+import io.e3fx.launcher.client.KeyAccess;
 import io.e3fx.launcher.client.KeyNode;
 import io.e3fx.launcher.client.KeyRange;
 import io.e3fx.launcher.client.Write;
+import io.e3fx.launcher.client.WriteOutcome;
 import java.util.List;
 import java.util.OptionalLong;
-import java.util.concurrent.atomic.AtomicBoolean;
 import javafx.scene.control.Label;
 import javafx.stage.Window;
 
@@ -30,7 +31,7 @@ final class DeleteDialog extends RequestDialog {
         void deleted(KeyNode key);
 
         /** The current v3 revision; absent for v2. Blocks. */
-        Result<OptionalLong> revision() throws InterruptedException;
+        OptionalLong revision() throws EtcdException, InterruptedException;
 
         /** Deletes the nodes as a task. Keys written to a directory after the given revision are kept. */
         void deleteAll(List<KeyNode> nodes, OptionalLong revision, KeyTally counted);
@@ -52,7 +53,7 @@ final class DeleteDialog extends RequestDialog {
     private final PageContext context;
     private final Actions actions;
     private final Label sentence = Nodes.paragraph("", "dialog-sentence");
-    private final AtomicBoolean isClosed = new AtomicBoolean();
+    private final Latest counting;
     private OptionalLong revision = OptionalLong.empty();
     private KeyTally tally;
 
@@ -68,9 +69,8 @@ final class DeleteDialog extends RequestDialog {
         this.access = access;
         this.context = context;
         this.actions = actions;
-        tally = nodes.stream()
-                .map(node -> KeyTally.of(node.isDirectory() ? Effect.DELETE_TREE : Effect.DELETE, 1))
-                .reduce(KeyTally.NONE, KeyTally::and);
+        counting = new Latest(context.background());
+        tally = Plan.deleting(nodes, revision).tally();
         markDestructive();
         nodes.stream().limit(NAMED).map(node -> node.key().toString()).forEach(this::addPath);
         if (nodes.size() > NAMED) {
@@ -78,7 +78,7 @@ final class DeleteDialog extends RequestDialog {
         }
         sentence.setId("delete-sentence");
         content().getChildren().add(sentence);
-        onClosed(() -> isClosed.set(true));
+        onClosed(counting::cancel);
         if (nodes.stream().anyMatch(KeyNode::isDirectory)) {
             count();
         } else if (isOneKey()) {
@@ -98,7 +98,7 @@ final class DeleteDialog extends RequestDialog {
         }
         action().setDisable(true);
         KeyNode key = nodes.getFirst();
-        Write removal = new Write.DeleteIf(key.key(), Condition.prevIndex(key.modRevision()));
+        Write removal = new Write.Delete(key.key(), Guard.modRevision(key.modRevision()));
         context.background().run(() -> access.write(removal), this::answered);
     }
 
@@ -122,21 +122,19 @@ final class DeleteDialog extends RequestDialog {
     private void count() {
         sentence.setText(context.texts().get("delete.counting"));
         action().setDisable(true);
-        var _ = context.background().runInterruptibly(actions::revision, this::countAt);
+        counting.request(actions::revision, this::countAt, failure -> {
+            sentence.setText(uncounted(failure));
+            fit();
+        });
     }
 
-    private void countAt(Result<OptionalLong> result) {
-        switch (result) {
-            case Result.Done(OptionalLong current) -> {
-                revision = current;
-                long maxRevision = current.orElse(Long.MAX_VALUE);
-                context.background().run(() -> counted(maxRevision), this::showCount);
-            }
-            case Result.Failed(var problem) -> {
-                sentence.setText(uncounted(problem));
-                fit();
-            }
-        }
+    private void countAt(OptionalLong current) {
+        revision = current;
+        counting.request(
+                () -> counted(current.orElse(Long.MAX_VALUE)),
+                this::showCount,
+                failure -> showCount(new Counted.Not(
+                        Planner.isMissing(failure) ? context.sentences().apply(failure) : uncounted(failure))));
     }
 
     private void showCount(Counted counted) {
@@ -148,11 +146,11 @@ final class DeleteDialog extends RequestDialog {
         fit();
     }
 
-    private String uncounted(Problem problem) {
+    private String uncounted(EtcdException problem) {
         return context.texts().get("delete.uncounted", context.sentences().apply(problem));
     }
 
-    private Counted counted(long maxRevision) {
+    private Counted counted(long maxRevision) throws EtcdException, InterruptedException {
         int keys = 0;
         int directories = 0;
         boolean isUndoable = true;
@@ -161,7 +159,7 @@ final class DeleteDialog extends RequestDialog {
                 keys++;
                 continue;
             }
-            switch (DirectoryCount.of(access, node.key(), maxRevision, isClosed::get)) {
+            switch (DirectoryCount.of(access, node.key(), maxRevision)) {
                 case DirectoryCount.Exact exact -> {
                     keys += exact.keys();
                     directories += exact.subdirectories();
@@ -172,12 +170,6 @@ final class DeleteDialog extends RequestDialog {
                 }
                 case DirectoryCount.PartlyUnreadable(KeyRange first) -> {
                     return new Counted.Not(context.texts().get("delete.unreadable", node.key(), first));
-                }
-                case DirectoryCount.Missing _ -> {
-                    return new Counted.Not(context.texts().get("problem.100", node.key()));
-                }
-                case DirectoryCount.Failed(Problem problem) -> {
-                    return new Counted.Not(uncounted(problem));
                 }
             }
         }
@@ -204,19 +196,19 @@ final class DeleteDialog extends RequestDialog {
         };
     }
 
-    private void answered(WriteResult result) {
+    private void answered(WriteOutcome result) {
         switch (result) {
-            case WriteResult.Done _ -> {
+            case WriteOutcome.Applied _ -> {
                 close();
                 actions.deleted(nodes.getFirst());
             }
-            case WriteResult.Conflict conflict ->
+            case WriteOutcome.Conflict conflict ->
                 refuse(
                         conflict.current().isPresent()
                                 ? context.texts().get("delete.conflict")
                                 : context.texts().get("problem.100", conflict.key()));
-            case WriteResult.NotDone notDone -> refuse(context.sentences().apply(notDone.problem()));
-            case WriteResult.Unknown _ -> refuse(context.texts().get("problem.unknown"));
+            case WriteOutcome.Rejected notDone -> refuse(context.sentences().apply(notDone.failure()));
+            case WriteOutcome.Unknown _ -> refuse(context.texts().get("problem.unknown"));
         }
     }
 }

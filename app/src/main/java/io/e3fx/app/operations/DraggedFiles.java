@@ -1,9 +1,9 @@
 package io.e3fx.app.operations;
 
 import io.e3fx.app.fx.Background;
-import io.e3fx.app.session.KeyAccess;
 import io.e3fx.files.Folders;
 import io.e3fx.launcher.client.Key;
+import io.e3fx.launcher.client.KeyAccess;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -84,11 +84,10 @@ final class DraggedFiles implements AutoCloseable {
         isReading = true;
         Path folder = temporary.resolve("e3fx-" + UUID.randomUUID());
         List<Key> paths = List.copyOf(wanted);
-        reading = background.runInterruptibly(
-                () -> OutgoingFiles.read(keys, paths, folder, Thread.currentThread()::isInterrupted), files -> {
-                    current = files.map(read -> new Drag(Set.copyOf(paths), read));
-                    isReading = false;
-                });
+        reading = background.runInterruptibly(() -> OutgoingFiles.read(keys, paths, folder), files -> {
+            current = files.map(read -> new Drag(Set.copyOf(paths), read));
+            isReading = false;
+        });
     }
 
     boolean isReading() {

@@ -7,15 +7,18 @@ import io.e3fx.app.fx.RequestDialog;
 import io.e3fx.app.fx.TtlText;
 import io.e3fx.app.page.PageContext;
 import io.e3fx.app.session.ClusterAccess;
-import io.e3fx.app.session.KeyAccess;
 import io.e3fx.app.session.Trait;
-import io.e3fx.app.session.WriteResult;
+import io.e3fx.app.v2.V2Writes;
 import io.e3fx.icons.Icon;
+import io.e3fx.keyspace.plan.LocalFiles;
 import io.e3fx.launcher.client.Bytes;
+import io.e3fx.launcher.client.Guard;
 import io.e3fx.launcher.client.Key;
+import io.e3fx.launcher.client.KeyAccess;
 import io.e3fx.launcher.client.Lease;
 import io.e3fx.launcher.client.Ttl;
 import io.e3fx.launcher.client.Write;
+import io.e3fx.launcher.client.WriteOutcome;
 import java.io.File;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -145,21 +148,21 @@ public final class NewNodeDialog extends RequestDialog {
 
     private Write write(Key key, Bytes newValue, Ttl time) {
         return switch (kind) {
-            case KEY -> new Write.Create(key, newValue, time);
-            case DIRECTORY -> new Write.CreateDirectory(key, time);
-            case IN_ORDER -> new Write.CreateInOrder(key, newValue, time);
+            case KEY -> Write.create(key, newValue, time);
+            case DIRECTORY -> V2Writes.putDirectory(key, time, Guard.Existence.MUST_NOT_EXIST);
+            case IN_ORDER -> new Write.Append(key, newValue, time);
         };
     }
 
-    private void answered(WriteResult result) {
+    private void answered(WriteOutcome result) {
         switch (result) {
-            case WriteResult.Done(var event) -> {
+            case WriteOutcome.Applied(var event) -> {
                 close();
                 made.accept(event.node().key());
             }
-            case WriteResult.Conflict conflict -> refuse(context.texts().get("problem.105", conflict.key()));
-            case WriteResult.NotDone notDone -> refuse(context.sentences().apply(notDone.problem()));
-            case WriteResult.Unknown _ -> refuse(text("problem.unknown"));
+            case WriteOutcome.Conflict conflict -> refuse(context.texts().get("problem.105", conflict.key()));
+            case WriteOutcome.Rejected notDone -> refuse(context.sentences().apply(notDone.failure()));
+            case WriteOutcome.Unknown _ -> refuse(text("problem.unknown"));
         }
     }
 

@@ -2,14 +2,6 @@ package io.e3fx.app.operations;
 
 import io.e3fx.app.changes.ChangeTexts;
 import io.e3fx.app.changes.ChangesViewModel;
-import io.e3fx.app.changes.Job;
-import io.e3fx.app.changes.Journal.Direction;
-import io.e3fx.app.changes.JournaledKeys;
-import io.e3fx.app.changes.JournaledKeys.Together;
-import io.e3fx.app.changes.KeyTally;
-import io.e3fx.app.changes.TaskLabel;
-import io.e3fx.app.changes.TaskLabel.Activity;
-import io.e3fx.app.changes.TaskReport;
 import io.e3fx.app.changes.TasksViewModel;
 import io.e3fx.app.changes.UndoCommands;
 import io.e3fx.app.keys.TreeDrops;
@@ -20,13 +12,27 @@ import io.e3fx.app.page.PageContext;
 import io.e3fx.app.page.PageHost;
 import io.e3fx.app.page.ShownCluster;
 import io.e3fx.app.session.ClusterAccess;
-import io.e3fx.app.session.KeyAccess;
-import io.e3fx.app.session.ReadResult;
-import io.e3fx.app.session.Result;
+import io.e3fx.app.session.KeyspaceSession;
 import io.e3fx.app.session.Trait;
-import io.e3fx.app.session.TtlRequests;
+import io.e3fx.keyspace.plan.FileSurvey;
+import io.e3fx.keyspace.plan.OperationLimits;
+import io.e3fx.keyspace.plan.Plan;
+import io.e3fx.keyspace.plan.PlanRun;
+import io.e3fx.keyspace.plan.Planner;
+import io.e3fx.keyspace.plan.Transfer;
+import io.e3fx.keyspace.plan.TtlRequests;
+import io.e3fx.keyspace.plan.TtlRun;
+import io.e3fx.keyspace.task.Job;
+import io.e3fx.keyspace.task.KeyTally;
+import io.e3fx.keyspace.task.TaskLabel;
+import io.e3fx.keyspace.task.TaskLabel.Activity;
+import io.e3fx.keyspace.task.TaskReport;
+import io.e3fx.keyspace.undo.Journal.Direction;
+import io.e3fx.keyspace.undo.JournaledKeys;
 import io.e3fx.launcher.client.Bytes;
+import io.e3fx.launcher.client.EtcdException;
 import io.e3fx.launcher.client.Key;
+import io.e3fx.launcher.client.KeyAccess;
 import io.e3fx.launcher.client.KeyNode;
 import java.io.File;
 import java.nio.file.Path;
@@ -35,7 +41,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Function;
-import java.util.stream.Stream;
 import javafx.stage.FileChooser;
 
 /** Commands that plan and then move, copy, rename or delete keys of one cluster. Confined to the FX thread. */
@@ -52,6 +57,7 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
     private final UndoCommands undo;
     private final DraggedFiles draggedFiles;
     private final ChangeTexts texts;
+    private final Planner planner;
 
     public OperationCommands(Page page, ChangesViewModel changes, TasksViewModel tasks) {
         this.page = page;
@@ -60,6 +66,7 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
         this.tasks = tasks;
         this.context = page.context();
         this.host = page.host();
+        planner = new Planner(access, LIMITS, context.clock());
         undo = new UndoCommands(page, changes);
         draggedFiles = new DraggedFiles(
                 access,
@@ -114,7 +121,7 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
     /** Reads the current state of the given paths and asks whether to delete them. */
     public void deleteAll(List<Key> paths) {
         List<Key> wanted = withoutRoot(paths);
-        context.background().run(() -> wanted.stream().flatMap(this::read).toList(), nodes -> {
+        var _ = context.background().runInterruptibly(() -> readable(wanted), nodes -> {
             if (!nodes.isEmpty()) {
                 delete(nodes);
             }
@@ -126,7 +133,7 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
         if (!page.safeguard().mayWrite()) {
             return;
         }
-        Together keys = access.together(
+        JournaledKeys keys = access.together(
                 new TaskLabel(Activity.WRITE, nodes.getFirst().key().toString()));
         new DeleteDialog(host.window(), nodes, keys, context, new DeleteDialog.Actions() {
                     @Override
@@ -136,7 +143,7 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
                     }
 
                     @Override
-                    public Result<OptionalLong> revision() throws InterruptedException {
+                    public OptionalLong revision() throws EtcdException, InterruptedException {
                         return cluster.session().revision();
                     }
 
@@ -146,15 +153,24 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
                         run(
                                 new TaskLabel(Activity.DELETE, all.size() == 1 ? first.toString() : first + ", \u2026"),
                                 counted,
-                                together -> new DeletionRun(together, all, revision, LIMITS),
+                                together ->
+                                        new PlanRun(together, Plan.deleting(all, revision), LIMITS, context.clock()),
                                 () -> cluster.keys().reveal(first.parent()));
                     }
                 })
                 .show();
     }
 
-    private Stream<KeyNode> read(Key path) {
-        return access.read(path) instanceof ReadResult.Found(KeyNode node, long _) ? Stream.of(node) : Stream.empty();
+    private List<KeyNode> readable(List<Key> paths) throws InterruptedException {
+        List<KeyNode> nodes = new ArrayList<>();
+        for (Key path : paths) {
+            try {
+                access.read(path).node().ifPresent(nodes::add);
+            } catch (EtcdException _) {
+                // A key that cannot be read is not offered for deletion.
+            }
+        }
+        return nodes;
     }
 
     @Override
@@ -192,12 +208,14 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
 
     @Override
     public void files(List<Path> files, Key directory) {
-        FileSurvey survey = new FileSurvey(files, access, LIMITS, context.clock());
+        FileSurvey survey = new FileSurvey(files, LIMITS);
         if (survey.names().isEmpty()) {
             host.warn(text("files.none"));
             return;
         }
-        ask(new TransferDialog.Question(Activity.FILES, survey.names(), directory, true), survey::survey);
+        ask(
+                new TransferDialog.Question(Activity.FILES, survey.names(), directory, true),
+                (transfer, progress) -> planner.plan(transfer, survey.read(transfer, progress)));
     }
 
     /** Asks for files and imports them into the selected directory. */
@@ -210,6 +228,11 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
         }
     }
 
+    /** Confirms a plan and applies it as a task. */
+    public void run(TaskLabel label, Plan plan, Runnable whenAllDone) {
+        run(label, plan.tally(), keys -> new PlanRun(keys, plan, LIMITS, context.clock()), whenAllDone);
+    }
+
     /** Runs a job as a task and records all its changes as one journal entry. */
     public void run(TaskLabel label, KeyTally planned, Function<KeyAccess, Job> work, Runnable whenAllDone) {
         if (page.safeguard().mayWrite()) {
@@ -218,7 +241,7 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
     }
 
     private void start(TaskLabel label, Function<KeyAccess, Job> work, Runnable whenAllDone) {
-        Together keys = access.together(label);
+        JournaledKeys keys = access.together(label);
         boolean isStarted = tasks.start(
                 label,
                 monitor -> work.apply(keys.persistent(monitor::isCancelled)).run(monitor),
@@ -284,13 +307,11 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
     /** Asks for a new TTL for the given paths. */
     public void askTime(List<Key> paths) {
         if (!paths.isEmpty() && page.safeguard().mayWrite()) {
-            context.background().run(() -> TtlRequests.firstExpiring(access, paths), first -> {
-                switch (first) {
-                    case Result.Done(var expiring) -> askTime(paths, expiring.isPossible());
-                    case Result.Failed(var problem) ->
-                        host.warn(context.sentences().apply(problem));
-                }
-            });
+            var _ = context.background()
+                    .request(
+                            () -> TtlRequests.firstExpiring(access, paths),
+                            expiring -> askTime(paths, expiring.isPossible()),
+                            failure -> host.warn(context.sentences().apply(failure)));
         }
     }
 
@@ -339,18 +360,27 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
             return;
         }
         Key first = sources.getFirst();
-        TransferSurvey survey = new TransferSurvey(other.access(), access, LIMITS, context.clock());
+        KeyAccess source = other.access();
+
         ask(
                 new TransferDialog.Question(
                         Activity.COPY,
-                        Transfer.Kind.ofCopy(other.session(), cluster.session()),
+                        copyKind(other.session(), cluster.session()),
                         sources,
                         sources.size() == 1
                                 ? first.in(first.parent(), connection().separator())
                                 : first.parent(),
                         true,
                         Optional.of(host.title(cluster))),
-                survey::survey);
+                (transfer, progress) -> planner.plan(source, transfer, progress));
+    }
+
+    /** The kind of a copy from one connection to another, or of their comparison. */
+    public static Transfer.Kind copyKind(KeyspaceSession from, KeyspaceSession to) {
+        if (from.isSnapshot() || to.isSnapshot()) {
+            return Transfer.Kind.FROM_SNAPSHOT;
+        }
+        return from.hasSameKeys(to) ? Transfer.Kind.COPY : Transfer.Kind.TAKE_OVER;
     }
 
     /** Returns the selected keys, or the root's children if nothing below the root is selected. */
@@ -369,8 +399,8 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
     }
 
     private void ask(TransferDialog.Question question) {
-        TransferSurvey survey = new TransferSurvey(access, LIMITS, context.clock());
-        ask(question, survey::survey);
+
+        ask(question, (transfer, progress) -> planner.plan(access, transfer, progress));
     }
 
     private void ask(TransferDialog.Question question, TransferDialog.Survey survey) {
@@ -384,11 +414,11 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
                         cluster::isDirectory,
                         survey,
                         context,
-                        (plan, onExisting) -> start(question, plan, onExisting))
+                        plan -> start(question, plan))
                 .show();
     }
 
-    private void start(TransferDialog.Question question, TransferPlan plan, OnExisting onExisting) {
+    private void start(TransferDialog.Question question, Plan plan) {
         Key target = plan.items().getFirst().target();
         TaskLabel label = new TaskLabel(
                 question.activity(),
@@ -396,11 +426,7 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
                         + (question.isOne() ? " \u2192 " : ", \u2026 \u2192 ")
                         + question.elsewhere().map(title -> title + " ").orElse("")
                         + (question.isOne() ? target : target.parent()));
-        run(
-                label,
-                plan.tally(onExisting),
-                keys -> new TransferRun(keys, plan, onExisting, LIMITS, context.clock()),
-                () -> cluster.keys().reveal(target));
+        run(label, plan, () -> cluster.keys().reveal(target));
     }
 
     private ClusterAccess connection() {

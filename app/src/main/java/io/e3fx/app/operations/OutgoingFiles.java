@@ -1,14 +1,14 @@
 package io.e3fx.app.operations;
 
-import io.e3fx.app.files.UserFiles;
-import io.e3fx.app.session.KeyAccess;
-import io.e3fx.app.session.LostBytes;
-import io.e3fx.app.session.Subtree;
-import io.e3fx.app.session.SubtreeReader;
 import io.e3fx.files.Folders;
+import io.e3fx.keyspace.formats.UserFiles;
 import io.e3fx.launcher.client.Bytes;
+import io.e3fx.launcher.client.EtcdException;
 import io.e3fx.launcher.client.Key;
+import io.e3fx.launcher.client.KeyAccess;
 import io.e3fx.launcher.client.KeyNode;
+import io.e3fx.launcher.client.LostBytes;
+import io.e3fx.launcher.client.Subtree;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.text.Normalizer;
@@ -20,20 +20,12 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BooleanSupplier;
 
 /** Keys as files and directories as folders, held in memory until they are written. Not modified after {@link #read}. */
 public final class OutgoingFiles {
 
     /** Small enough to be written during a drag. */
-    static final SubtreeReader.Bounds MOST = new SubtreeReader.Bounds(200, 4L * 1024 * 1024);
-
-    /** Characters that some operating systems forbid in file names. */
-    private static final String UNFIT = "[<>:\"/\\\\|?*\\p{Cntrl}\\p{Cs}]";
-
-    /** The start of a name that Windows treats as a device, with or without an extension. */
-    private static final String DEVICE =
-            "(?i)^(con|prn|aux|nul|conin\\$|conout\\$|(com|lpt)[0-9\u00b9\u00b2\u00b3])(?= *(\\.|$))";
+    static final Subtree.Bounds MOST = new Subtree.Bounds(200, 4L * 1024 * 1024);
 
     private final Path folder;
     private final List<Path> roots = new ArrayList<>();
@@ -51,12 +43,12 @@ public final class OutgoingFiles {
      * @param folder where the files will be written
      * @return empty if any key could not be read or has lost bytes, or if the data is too large
      */
-    static Optional<OutgoingFiles> read(KeyAccess keys, List<Key> paths, Path folder, BooleanSupplier isCancelled) {
+    static Optional<OutgoingFiles> read(KeyAccess keys, List<Key> paths, Path folder) throws InterruptedException {
         OutgoingFiles outgoing = new OutgoingFiles(folder);
         int nodes = 0;
         long bytes = 0;
         for (Key path : paths) {
-            Optional<Subtree> subtree = read(keys, path, isCancelled);
+            Optional<Subtree> subtree = read(keys, path);
             if (subtree.isEmpty()) {
                 return Optional.empty();
             }
@@ -70,21 +62,22 @@ public final class OutgoingFiles {
         return Optional.of(outgoing);
     }
 
-    private static Optional<Subtree> read(KeyAccess keys, Key path, BooleanSupplier isCancelled) {
-        return new SubtreeReader(keys, MOST).read(path, isCancelled, _ -> {})
-                                instanceof SubtreeReader.Result.Read(Subtree subtree)
-                        && subtree.nodes().stream()
-                                .flatMap(node -> node.value().stream())
-                                .noneMatch(LostBytes::areIn)
-                ? Optional.of(subtree)
-                : Optional.empty();
+    private static Optional<Subtree> read(KeyAccess keys, Key path) throws InterruptedException {
+        try {
+            return Optional.of(Subtree.read(keys, path, MOST, _ -> {}).withDirectories(path))
+                    .filter(subtree -> subtree.nodes().stream()
+                            .flatMap(node -> node.value().stream())
+                            .noneMatch(LostBytes::areIn));
+        } catch (EtcdException _) {
+            return Optional.empty();
+        }
     }
 
     private void add(Subtree subtree) {
         Map<Key, Path> parents = new HashMap<>();
         for (KeyNode node : subtree.nodes()) {
             Path parent = parents.getOrDefault(node.key().parent(), folder);
-            Path place = free(parent, fileName(node.key().name().text()));
+            Path place = free(parent, UserFiles.fileName(node.key().name().text()));
             if (node.isDirectory()) {
                 parents.put(node.key(), place);
                 directories.add(place);
@@ -115,20 +108,6 @@ public final class OutgoingFiles {
         for (Map.Entry<Path, Bytes> file : files.entrySet()) {
             Folders.writePrivate(file.getKey(), file.getValue().toArray());
         }
-    }
-
-    /** Converts a name to a file name that is valid on every operating system. */
-    public static String fileName(String called) {
-        String name = called.replaceAll(UNFIT, "_").replaceFirst(DEVICE, "$1_");
-        if (UserFiles.isMetadata(name)) {
-            // An import would skip it.
-            return name + "_";
-        }
-        if (name.isBlank() || name.matches("\\.{1,2}")) {
-            return "_";
-        }
-        // Windows drops trailing dots and spaces.
-        return name.endsWith(".") || name.endsWith(" ") ? name + "_" : name;
     }
 
     /** Two keys may get the same file name, and some file systems ignore case and Unicode normalization. */

@@ -4,10 +4,13 @@ import static io.e3fx.app.fx.RequestDialog.sentence;
 
 import io.e3fx.app.changes.ChangeTexts;
 import io.e3fx.app.fx.Texts;
-import io.e3fx.app.operations.TransferPlan.Item;
-import io.e3fx.app.operations.TransferPlan.Place;
 import io.e3fx.icons.Icon;
 import io.e3fx.icons.IconView;
+import io.e3fx.keyspace.destination.PlanItem;
+import io.e3fx.keyspace.destination.PlanItem.Place;
+import io.e3fx.keyspace.plan.OnExisting;
+import io.e3fx.keyspace.plan.Plan;
+import io.e3fx.keyspace.plan.Transfer;
 import javafx.collections.FXCollections;
 import javafx.scene.control.ListCell;
 import javafx.scene.control.ListView;
@@ -20,17 +23,17 @@ final class PlanPane extends VBox {
 
     private static final double ROW_HEIGHT = 28;
 
-    private final TransferPlan plan;
+    private final Plan plan;
     private final Texts texts;
     private final ToggleGroup choices = new ToggleGroup();
 
-    PlanPane(TransferPlan plan, boolean isFiles, Texts texts) {
+    PlanPane(Plan plan, boolean isFiles, Texts texts) {
         this.plan = plan;
         this.texts = texts;
         getStyleClass().add("plan");
         getChildren()
                 .add(sentence(texts.get("plan.summary", plan.keyCount(), plan.directoryCount(), plan.valueBytes())));
-        ListView<Item> items = new ListView<>(FXCollections.observableList(plan.items()));
+        ListView<PlanItem> items = new ListView<>(FXCollections.observableList(plan.items()));
         items.setId("plan-items");
         items.setAccessibleText(texts.get("plan.accessible"));
         items.setFixedCellSize(ROW_HEIGHT);
@@ -53,19 +56,19 @@ final class PlanPane extends VBox {
         if (!warnings.isEmpty()) {
             getChildren().add(sentence(warnings));
         }
-        long blocked = plan.items().stream()
-                .filter(item -> item.place() == Place.BLOCKED && !item.source().isDirectory())
+        long blocked = plan.puts().stream()
+                .filter(item -> item.place() == Place.BLOCKED)
                 .count();
         if (blocked > 0) {
             getChildren().add(sentence(texts.get("plan.blocked", blocked)));
         }
-        if (!plan.leftOut().isEmpty()) {
-            int named = Math.min(plan.leftOut().size(), 3);
+        if (!plan.unreadable().files().isEmpty()) {
+            int named = Math.min(plan.unreadable().files().size(), 3);
             getChildren()
                     .add(sentence(texts.get(
                             "plan.leftOut",
-                            plan.leftOut().size(),
-                            String.join(", ", plan.leftOut().subList(0, named)))));
+                            plan.unreadable().files().size(),
+                            String.join(", ", plan.unreadable().files().subList(0, named)))));
         }
         if (plan.directoryCount() > 0 && !isFiles) {
             String omitted = plan.unreadable().hasHiddenKeys() ? "plan.hidden." : "plan.later.";
@@ -73,25 +76,26 @@ final class PlanPane extends VBox {
         }
     }
 
-    /** Runs the action now, and whenever {@link #onExisting} changes. */
+    /** Runs the action now, and whenever {@link #plan} changes. */
     void onChoice(Runnable action) {
         var _ = choices.selectedToggleProperty().subscribe(_ -> action.run());
     }
 
-    TransferPlan plan() {
-        return plan;
+    /** The plan with the selected policy. */
+    Plan plan() {
+        return plan.with(onExisting());
     }
 
     /** Returns the selected policy. If no target existed during planning, keys created since then are skipped. */
-    OnExisting onExisting() {
+    private OnExisting onExisting() {
         return choices.getSelectedToggle() == null
                 ? OnExisting.SKIP
                 : (OnExisting) choices.getSelectedToggle().getUserData();
     }
 
-    private final class ItemCell extends ListCell<Item> {
+    private final class ItemCell extends ListCell<PlanItem> {
         @Override
-        protected void updateItem(Item item, boolean isEmpty) {
+        protected void updateItem(PlanItem item, boolean isEmpty) {
             super.updateItem(item, isEmpty);
             if (isEmpty || item == null) {
                 setText(null);

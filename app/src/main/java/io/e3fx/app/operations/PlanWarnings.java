@@ -1,7 +1,12 @@
 package io.e3fx.app.operations;
 
 import io.e3fx.app.fx.Texts;
+import io.e3fx.app.page.PageContext;
+import io.e3fx.keyspace.plan.Plan;
+import io.e3fx.keyspace.plan.Transfer;
+import io.e3fx.launcher.client.EtcdException;
 import io.e3fx.launcher.client.KeyRange;
+import io.e3fx.launcher.client.TooLargeException;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -12,8 +17,15 @@ public final class PlanWarnings {
 
     private PlanWarnings() {}
 
+    /** Why there is no plan. */
+    public static String failure(EtcdException failure, PageContext context) {
+        return failure instanceof TooLargeException tooLarge
+                ? context.texts().get("transfer.tooLarge", tooLarge.count())
+                : context.sentences().apply(failure);
+    }
+
     /** The ranges that were not read; empty if there are none. */
-    public static String unreadable(TransferPlan plan, Texts texts) {
+    public static String unreadable(Plan plan, Texts texts) {
         return texts.join(
                 ranges("plan.unreadable.source", plan.unreadable().source(), texts),
                 ranges("plan.unreadable.target", plan.unreadable().target(), texts));
@@ -30,7 +42,7 @@ public final class PlanWarnings {
     }
 
     /** All warnings as one paragraph; empty if there are none. */
-    public static String of(TransferPlan plan, Texts texts) {
+    public static String of(Plan plan, Texts texts) {
         int unrenewed = plan.unrenewedCount();
         int detached = plan.detachedCount();
         return texts.join(

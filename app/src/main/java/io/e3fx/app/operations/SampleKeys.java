@@ -1,10 +1,10 @@
 package io.e3fx.app.operations;
 
-import io.e3fx.app.session.KeyAccess;
-import io.e3fx.app.session.WriteResult;
 import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.Key;
+import io.e3fx.launcher.client.KeyAccess;
 import io.e3fx.launcher.client.Ttl;
+import io.e3fx.launcher.client.WriteOutcome;
 import java.time.Duration;
 import java.util.List;
 
@@ -70,7 +70,7 @@ public final class SampleKeys {
         int made = 0;
         for (Sample sample : SAMPLES) {
             made += keys.create(Key.of(sample.key()), Bytes.of(sample.value()), sample.ttl())
-                            instanceof WriteResult.Done
+                            instanceof WriteOutcome.Applied
                     ? 1
                     : 0;
         }

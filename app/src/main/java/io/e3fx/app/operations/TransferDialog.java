@@ -1,21 +1,24 @@
 package io.e3fx.app.operations;
 
-import io.e3fx.app.changes.KeyTally;
-import io.e3fx.app.changes.KeyTally.Effect;
-import io.e3fx.app.changes.TaskLabel.Activity;
+import io.e3fx.app.fx.Latest;
 import io.e3fx.app.fx.Nodes;
 import io.e3fx.app.fx.RequestDialog;
 import io.e3fx.app.fx.Texts;
 import io.e3fx.app.page.PageContext;
 import io.e3fx.app.session.ClusterAccess;
 import io.e3fx.icons.Icon;
+import io.e3fx.keyspace.plan.OnExisting;
+import io.e3fx.keyspace.plan.Plan;
+import io.e3fx.keyspace.plan.Transfer;
+import io.e3fx.keyspace.task.KeyTally;
+import io.e3fx.keyspace.task.KeyTally.Effect;
+import io.e3fx.keyspace.task.TaskLabel.Activity;
+import io.e3fx.launcher.client.EtcdException;
 import io.e3fx.launcher.client.Key;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.BiConsumer;
-import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import java.util.function.Predicate;
 import javafx.scene.Node;
@@ -75,19 +78,19 @@ final class TransferDialog extends RequestDialog {
 
     /** Plans a transfer. Blocks. */
     interface Survey {
-        TransferSurvey.Result survey(Transfer transfer, BooleanSupplier isCancelled, IntConsumer progress);
+        Plan plan(Transfer transfer, IntConsumer progress) throws EtcdException, InterruptedException;
     }
 
     private final Question question;
     private final ClusterAccess there;
     private final Predicate<Key> isDirectory;
     private final Survey survey;
-    private final BiConsumer<TransferPlan, OnExisting> start;
+    private final Consumer<Plan> start;
     private final PageContext context;
     private final TextField place = new TextField();
     private final VBox shown = new VBox();
     private final CheckBox allTheSame = new CheckBox();
-    private final AtomicBoolean isClosed = new AtomicBoolean();
+    private final Latest planning;
     private Optional<PlanPane> planned = Optional.empty();
 
     /**
@@ -103,7 +106,7 @@ final class TransferDialog extends RequestDialog {
             Predicate<Key> isDirectory,
             Survey survey,
             PageContext context,
-            BiConsumer<TransferPlan, OnExisting> start) {
+            Consumer<Plan> start) {
         super(
                 owner,
                 Icon.COPY,
@@ -116,6 +119,7 @@ final class TransferDialog extends RequestDialog {
         this.survey = survey;
         this.context = context;
         this.start = start;
+        planning = new Latest(context.background());
         place.setId("transfer-place");
         place.setText(question.place().toString());
         place.setPrefColumnCount(36);
@@ -127,7 +131,7 @@ final class TransferDialog extends RequestDialog {
                         sources(),
                         field(context.texts().get(question.isOne() ? "transfer.path" : "transfer.directory"), place),
                         shown);
-        onClosed(() -> isClosed.set(true));
+        onClosed(planning::cancel);
     }
 
     private static String title(Question question, Texts texts) {
@@ -164,7 +168,7 @@ final class TransferDialog extends RequestDialog {
             refuse(text("transfer.lost.tick"));
         } else {
             close();
-            start.accept(planned.get().plan(), planned.get().onExisting());
+            planned.map(PlanPane::plan).filter(plan -> !plan.items().isEmpty()).ifPresent(start);
         }
     }
 
@@ -204,42 +208,36 @@ final class TransferDialog extends RequestDialog {
         place.setDisable(true);
         Label reading = Nodes.label(text("transfer.reading"), "remark");
         shown.getChildren().setAll(reading);
-        context.background()
-                .run(
-                        () -> survey.survey(
-                                transfer,
-                                isClosed::get,
-                                count -> context.background()
-                                        .mailbox()
-                                        .post(() ->
-                                                reading.setText(context.texts().get("transfer.read", count)))),
-                        this::surveyed);
+        planning.request(
+                () -> survey.plan(
+                        transfer,
+                        count -> context.background()
+                                .mailbox()
+                                .post(() -> reading.setText(context.texts().get("transfer.read", count)))),
+                this::surveyed,
+                failure -> {
+                    endReading();
+                    refuse(PlanWarnings.failure(failure, context));
+                });
     }
 
-    private void surveyed(TransferSurvey.Result result) {
+    private void endReading() {
         action().setDisable(false);
         place.setDisable(false);
         shown.getChildren().clear();
-        switch (result) {
-            case TransferSurvey.Result.Planned(TransferPlan plan) -> {
-                if (plan.isPlain() && !isClosed.get()) {
-                    close();
-                    start.accept(plan, OnExisting.STOP);
-                } else {
-                    show(plan);
-                }
-            }
-            case TransferSurvey.Result.TooLarge(int nodes) ->
-                refuse(context.texts().get("transfer.tooLarge", nodes));
-            case TransferSurvey.Result.Missing(Key key) ->
-                refuse(context.texts().get("problem.100", key));
-            case TransferSurvey.Result.Failed(var problem) ->
-                refuse(context.sentences().apply(problem));
-            case TransferSurvey.Result.Cancelled _ -> refuse("");
+    }
+
+    private void surveyed(Plan plan) {
+        endReading();
+        if (plan.isPlain()) {
+            close();
+            start.accept(plan.with(OnExisting.STOP));
+        } else {
+            show(plan);
         }
     }
 
-    private void show(TransferPlan plan) {
+    private void show(Plan plan) {
         PlanPane pane = new PlanPane(plan, question.activity() == Activity.FILES, context.texts());
         planned = Optional.of(pane);
         shown.getChildren().setAll(pane);
@@ -253,7 +251,7 @@ final class TransferDialog extends RequestDialog {
             shown.getChildren().add(allTheSame);
         }
         pane.onChoice(() -> {
-            KeyTally tally = plan.tally(pane.onExisting());
+            KeyTally tally = pane.plan().tally();
             action().setText(actionText(tally));
             setDestructive(tally.isDestructive());
         });

@@ -9,18 +9,20 @@ import io.e3fx.app.operations.WriteForm.Flag;
 import io.e3fx.app.operations.WriteForm.Method;
 import io.e3fx.app.operations.WriteForm.PrevExist;
 import io.e3fx.app.page.Page;
-import io.e3fx.app.session.KeyAccess;
-import io.e3fx.app.session.ReadResult;
 import io.e3fx.app.session.Trait;
-import io.e3fx.app.session.WriteResult;
+import io.e3fx.app.v2.ConflictText;
 import io.e3fx.icons.Icon;
 import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.Event;
+import io.e3fx.launcher.client.Guard;
 import io.e3fx.launcher.client.Key;
+import io.e3fx.launcher.client.KeyAccess;
 import io.e3fx.launcher.client.KeyNode;
 import io.e3fx.launcher.client.Write;
+import io.e3fx.launcher.client.WriteOutcome;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -124,10 +126,9 @@ final class WriteDialog extends RequestDialog {
     protected void send() {
         switch (form().read()) {
             case WriteForm.Reading.Wrong(var fault) -> refuse(text("write.fault." + fault));
-            case WriteForm.Reading.Ready(Write.DeleteTree tree)
-            when access.revisions().isPresent() ->
-                page.context().background().run(() -> access.read(tree.key()), read -> preview(tree.key(), read));
-            case WriteForm.Reading.Ready(Write.DeleteTree tree) ->
+            case WriteForm.Reading.Ready(Write.DeletePrefix tree)
+            when access.revisions().isPresent() -> preview(tree.key());
+            case WriteForm.Reading.Ready(Write.DeletePrefix tree) ->
                 page.safeguard().sure(page.text("activity.DELETE", tree.key()), () -> send(tree));
             case WriteForm.Reading.Ready(Write write)
             when replacesTtl(write) -> page.safeguard().beforeDetaching(List.of(write.key()), () -> send(write));
@@ -135,27 +136,34 @@ final class WriteDialog extends RequestDialog {
         }
     }
 
-    private void preview(Key deleted, ReadResult read) {
-        switch (read) {
-            case ReadResult.Found found -> {
-                close();
-                previewDelete.accept(found.node());
-            }
-            case ReadResult.Missing _ -> refuse(page.text("problem.100", deleted));
-            case ReadResult.Failed failed -> refuse(page.context().sentences().apply(failed.problem()));
-        }
+    private void preview(Key deleted) {
+        var _ = page.context()
+                .background()
+                .request(
+                        () -> access.read(deleted).node(),
+                        found -> found.ifPresentOrElse(
+                                node -> {
+                                    close();
+                                    previewDelete.accept(node);
+                                },
+                                () -> refuse(page.text("problem.100", deleted))),
+                        failure -> refuse(page.context().sentences().apply(failure)));
     }
 
     private static boolean replacesTtl(Write write) {
-        return write instanceof Write.Set
-                || write instanceof Write.Update
-                || write instanceof Write.Swap
-                || write instanceof Write.Refresh;
+        return (write instanceof Write.Put && !write.guard().equals(Guard.ABSENT)) || write instanceof Write.SetTtl;
     }
 
     private void send(Write write) {
         action().setDisable(true);
-        page.context().background().run(() -> access.write(write), this::answered);
+        page.context()
+                .background()
+                .run(
+                        () -> {
+                            WriteOutcome outcome = access.write(write);
+                            return Map.entry(outcome, ConflictText.of(access, write.guard(), outcome));
+                        },
+                        response -> answered(response.getKey(), response.getValue()));
     }
 
     private void listen() {
@@ -216,16 +224,17 @@ final class WriteDialog extends RequestDialog {
                 });
     }
 
-    private void answered(WriteResult result) {
+    private void answered(WriteOutcome result, Optional<ConflictText> conflictText) {
         action().setDisable(false);
         refuse("");
-        Nodes.show(answer, result instanceof WriteResult.Done);
+        Nodes.show(answer, result instanceof WriteOutcome.Applied);
         switch (result) {
-            case WriteResult.Done(Event event) -> answer.setText(said(event));
-            case WriteResult.Conflict _ -> refuse(text("write.conflict"));
-            case WriteResult.NotDone(var problem) ->
+            case WriteOutcome.Applied(Event event) -> answer.setText(said(event));
+            case WriteOutcome.Conflict _ ->
+                refuse(conflictText.map(conflict -> conflict.in(page::text)).orElseGet(() -> text("write.conflict")));
+            case WriteOutcome.Rejected(var problem) ->
                 refuse(page.context().sentences().apply(problem));
-            case WriteResult.Unknown _ -> refuse(text("problem.unknown"));
+            case WriteOutcome.Unknown _ -> refuse(text("problem.unknown"));
         }
         fit();
     }

@@ -1,8 +1,9 @@
 package io.e3fx.app.operations;
 
 import io.e3fx.app.fx.TtlText;
+import io.e3fx.app.v2.V2Writes;
 import io.e3fx.launcher.client.Bytes;
-import io.e3fx.launcher.client.Condition;
+import io.e3fx.launcher.client.Guard;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.Ttl;
 import io.e3fx.launcher.client.Write;
@@ -85,13 +86,13 @@ public record WriteForm(
         }
         return switch (method) {
             case PUT -> put(time.orElse(Ttl.NONE));
-            case POST -> new Reading.Ready(new Write.CreateInOrder(key, Bytes.of(value), time.orElse(Ttl.NONE)));
+            case POST -> new Reading.Ready(new Write.Append(key, Bytes.of(value), time.orElse(Ttl.NONE)));
             case DELETE -> new Reading.Ready(delete());
         };
     }
 
     private Reading put(Ttl time) {
-        Optional<Condition> condition = condition();
+        Optional<Guard> condition = condition();
         boolean isDirectory = flags.contains(Flag.DIR);
         if (condition.isPresent() && prevExist == PrevExist.FALSE) {
             return new Reading.Wrong(Fault.CONDITIONS_IGNORED);
@@ -101,44 +102,37 @@ public record WriteForm(
         }
         if (flags.contains(Flag.REFRESH)) {
             return time instanceof Ttl.Seconds seconds
-                    ? new Reading.Ready(new Write.Refresh(key, seconds, condition))
+                    ? new Reading.Ready(new Write.SetTtl(key, seconds, condition.orElse(Guard.PRESENT)))
                     : new Reading.Wrong(Fault.REFRESH_WITHOUT_TTL);
         }
-        if (condition.isPresent()) {
-            return new Reading.Ready(new Write.Swap(key, Bytes.of(value), time, condition.get()));
-        }
+        Guard.Existence existence = switch (prevExist) {
+            case FALSE -> Guard.Existence.MUST_NOT_EXIST;
+            case TRUE -> Guard.Existence.MUST_EXIST;
+            case ANY -> Guard.Existence.ANY;
+        };
         return new Reading.Ready(
-                switch (prevExist) {
-                    case FALSE ->
-                        isDirectory
-                                ? new Write.CreateDirectory(key, time)
-                                : new Write.Create(key, Bytes.of(value), time);
-                    case TRUE ->
-                        isDirectory
-                                ? new Write.UpdateDirectory(key, time)
-                                : new Write.Update(key, Bytes.of(value), time);
-                    case ANY ->
-                        isDirectory ? new Write.SetDirectory(key, time) : new Write.Set(key, Bytes.of(value), time);
-                });
+                isDirectory
+                        ? V2Writes.putDirectory(key, time, existence)
+                        : new Write.Put(key, Bytes.of(value), time, condition.orElse(existence)));
     }
 
     private Write delete() {
-        Optional<Condition> condition = condition();
+        Optional<Guard> condition = condition();
         if (condition.isPresent()) {
-            return new Write.DeleteIf(key, condition.get());
+            return new Write.Delete(key, condition.get());
         }
         if (flags.contains(Flag.RECURSIVE)) {
-            return new Write.DeleteTree(key);
+            return new Write.DeletePrefix(key);
         }
-        return flags.contains(Flag.DIR) ? new Write.DeleteDirectory(key) : new Write.Delete(key);
+        return flags.contains(Flag.DIR) ? V2Writes.deleteDirectory(key) : Write.delete(key);
     }
 
-    private Optional<Condition> condition() {
+    private Optional<Guard> condition() {
         boolean hasIndex = !prevIndex.isBlank();
         if (!hasIndex && prevValue.isEmpty()) {
             return Optional.empty();
         }
-        return Optional.of(new Condition(
+        return Optional.of(new Guard.Matches(
                 hasIndex ? OptionalLong.of(Long.parseLong(prevIndex.strip())) : OptionalLong.empty(),
                 prevValue.isEmpty() ? Optional.empty() : Optional.of(Bytes.of(prevValue))));
     }

@@ -1,10 +1,12 @@
 package io.e3fx.app.page;
 
 import io.e3fx.app.keys.Freshness;
-import io.e3fx.app.session.Problem;
 import io.e3fx.app.session.WatchUpdate;
 import io.e3fx.launcher.client.ClusterIdentity.Rollback;
 import io.e3fx.launcher.client.Endpoint;
+import io.e3fx.launcher.client.EtcdException;
+import io.e3fx.launcher.client.EtcdException.Reason;
+import io.e3fx.launcher.client.RolledBackException;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -17,7 +19,11 @@ import java.util.Optional;
  * @param problem the cause of the outage
  */
 public record ConnectionStatus(
-        State state, Optional<Endpoint> endpoint, long etcdIndex, Optional<Instant> since, Optional<Problem> problem) {
+        State state,
+        Optional<Endpoint> endpoint,
+        long etcdIndex,
+        Optional<Instant> since,
+        Optional<EtcdException> problem) {
 
     public enum State {
         CONNECTING,
@@ -41,22 +47,22 @@ public record ConnectionStatus(
 
     /** The revision rollback that ended the connection, if any. */
     public Optional<Rollback> rollback() {
-        return problem.map(why -> why instanceof Problem.RolledBack(Rollback rollback) ? rollback : null);
+        return problem.map(why -> why instanceof RolledBackException rolledBack ? rolledBack.rollback() : null);
     }
 
     /** Whether members respond, but without a quorum. */
     public boolean lacksQuorum() {
-        return problem.filter(Problem.NoQuorum.class::isInstance).isPresent();
+        return problem.filter(failure -> failure.is(Reason.NO_QUORUM)).isPresent();
     }
 
     /** Whether a different cluster now responds at the same endpoints. */
     public boolean isOfOtherCluster() {
-        return problem.filter(Problem.OtherCluster.class::isInstance).isPresent();
+        return problem.filter(failure -> failure.is(Reason.OTHER_CLUSTER)).isPresent();
     }
 
     /** Whether the cluster requires a user, or has rejected the password or, in the v2 API, the watch. */
     public boolean needsLogin() {
-        return problem.filter(Problem::mayNeedLogin).isPresent();
+        return problem.filter(EtcdException::mayNeedLogin).isPresent();
     }
 
     /** Combines this watch status with the freshness of the key tree. */

@@ -2,8 +2,8 @@ package io.e3fx.app.page;
 
 import io.e3fx.app.fx.RequestDialog;
 import io.e3fx.app.fx.Texts;
-import io.e3fx.app.session.TtlRequests;
 import io.e3fx.icons.Icon;
+import io.e3fx.keyspace.plan.TtlRequests;
 import io.e3fx.launcher.client.KeyNode;
 import io.e3fx.launcher.client.Lease;
 import javafx.stage.Window;

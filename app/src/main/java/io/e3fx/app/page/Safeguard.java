@@ -7,9 +7,9 @@ import io.e3fx.app.fx.SureDialog;
 import io.e3fx.app.fx.Texts;
 import io.e3fx.app.session.ConnectionWriteRule;
 import io.e3fx.app.session.KubernetesGuard;
-import io.e3fx.app.session.Result;
-import io.e3fx.app.session.TtlRequests;
 import io.e3fx.icons.Icon;
+import io.e3fx.keyspace.plan.TtlRequests;
+import io.e3fx.launcher.client.EtcdException;
 import io.e3fx.launcher.client.Key;
 import java.util.List;
 import java.util.Optional;
@@ -130,10 +130,14 @@ public final class Safeguard {
 
     /** Runs a change of these keys that bypasses {@link ShownCluster#access}, unless the Kubernetes guard blocks it. */
     public void beforeChanging(List<Key> keys, Runnable change) {
-        context.background()
-                .run(
-                        () -> cluster.kubernetesGuard().check(keys, List.of()),
-                        problem -> problem.map(context.sentences()).ifPresentOrElse(host::warn, change));
+        var _ = context.background()
+                .request(
+                        () -> {
+                            cluster.kubernetesGuard().check(keys, List.of());
+                            return change;
+                        },
+                        Runnable::run,
+                        this::warn);
     }
 
     /**
@@ -155,14 +159,21 @@ public final class Safeguard {
             change.run();
             return;
         }
-        context.background().run(() -> TtlRequests.firstExpiring(cluster.access(), paths), result -> {
-            switch (result) {
-                case Result.Done(var leased)
-                when leased.isPossible() -> new DetachDialog(host.window(), leased, context.texts(), change).show();
-                case Result.Done(var _) -> change.run();
-                case Result.Failed(var problem) -> host.warn(context.sentences().apply(problem));
-            }
-        });
+        var _ = context.background()
+                .request(
+                        () -> TtlRequests.firstExpiring(cluster.access(), paths),
+                        leased -> {
+                            if (leased.isPossible()) {
+                                new DetachDialog(host.window(), leased, context.texts(), change).show();
+                            } else {
+                                change.run();
+                            }
+                        },
+                        this::warn);
+    }
+
+    private void warn(EtcdException failure) {
+        host.warn(context.sentences().apply(failure));
     }
 
     private void allow() {

@@ -2,7 +2,6 @@ package io.e3fx.app.page;
 
 import io.e3fx.app.editor.EditorViewModel;
 import io.e3fx.app.keys.KeyTreeViewModel;
-import io.e3fx.app.session.KeyAccess;
 import io.e3fx.app.session.KeyspaceSession;
 import io.e3fx.app.session.KubernetesGuard;
 import io.e3fx.app.session.WatchUpdate;
@@ -10,6 +9,7 @@ import io.e3fx.app.terminal.ApiRequests;
 import io.e3fx.app.terminal.RequestText;
 import io.e3fx.launcher.client.Endpoint;
 import io.e3fx.launcher.client.Key;
+import io.e3fx.launcher.client.KeyAccess;
 import java.util.List;
 import java.util.function.Consumer;
 import javafx.beans.property.ReadOnlyObjectProperty;

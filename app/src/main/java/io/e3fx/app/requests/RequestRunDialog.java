@@ -6,10 +6,10 @@ import io.e3fx.app.fx.Dialogs;
 import io.e3fx.app.fx.FormArea;
 import io.e3fx.app.fx.Nodes;
 import io.e3fx.app.fx.Texts;
-import io.e3fx.app.session.Problem;
-import io.e3fx.app.session.RunResult;
+import io.e3fx.app.session.RawRequests;
 import io.e3fx.app.terminal.CurlLine;
 import io.e3fx.icons.Icon;
+import io.e3fx.launcher.client.EtcdException;
 import io.e3fx.launcher.client.http.RawRequest;
 import java.util.Optional;
 import java.util.function.BiConsumer;
@@ -37,10 +37,10 @@ public final class RequestRunDialog {
     private static final int MOST_SHOWN = 64 * 1024;
 
     private final Dialog<ButtonType> dialog;
-    private final Function<? super RawRequest, RunResult> run;
+    private final RawRequests sender;
     private final Background background;
     private final Texts texts;
-    private final Function<? super Problem, String> sentences;
+    private final Function<? super EtcdException, String> sentences;
     private final TextArea line = new FormArea();
     private final Label request = Nodes.paragraph("", "command-text");
     private final Label notes = Nodes.paragraph("", "remark");
@@ -54,17 +54,16 @@ public final class RequestRunDialog {
     /**
      * Creates the dialog.
      *
-     * @param run sends a request and waits for the response
      * @param askBefore runs its second argument once the request may be sent
      */
     public RequestRunDialog(
             Window owner,
-            Function<? super RawRequest, RunResult> run,
+            RawRequests sender,
             BiConsumer<RawRequest, Runnable> askBefore,
             Background background,
             Texts texts,
-            Function<? super Problem, String> sentences) {
-        this.run = run;
+            Function<? super EtcdException, String> sentences) {
+        this.sender = sender;
         this.background = background;
         this.texts = texts;
         this.sentences = sentences;
@@ -168,30 +167,26 @@ public final class RequestRunDialog {
         send.setDisable(true);
         status.setText(texts.get("run.underWay"));
         Nodes.show(status, true);
-        running = background.runInterruptibly(() -> run.apply(next), this::answered);
+        running = background.request(() -> sender.run(next), this::showResponse, this::showFailure);
     }
 
-    private void answered(RunResult result) {
+    private void showResponse(RawRequests.Response response) {
         send.setDisable(false);
-        switch (result) {
-            case RunResult.Answered answered -> {
-                status.setText(texts.get(
-                        "run.answered",
-                        answered.reply().status(),
-                        answered.duration().toMillis(),
-                        answered.reply().endpoint()));
-                String body = answered.reply().body();
-                answer.setText(
-                        body.length() > MOST_SHOWN
-                                ? body.substring(0, MOST_SHOWN) + "\n" + texts.get("run.cut")
-                                : body);
-                Nodes.show(answer, true);
-            }
-            case RunResult.NotAnswered(var problem) -> {
-                status.setText(sentences.apply(problem));
-                Nodes.show(answer, false);
-            }
-        }
+        status.setText(texts.get(
+                "run.answered",
+                response.reply().status(),
+                response.duration().toMillis(),
+                response.reply().endpoint()));
+        String body = response.reply().body();
+        answer.setText(body.length() > MOST_SHOWN ? body.substring(0, MOST_SHOWN) + "\n" + texts.get("run.cut") : body);
+        Nodes.show(answer, true);
+        Dialogs.fit(dialog);
+    }
+
+    private void showFailure(EtcdException failure) {
+        send.setDisable(false);
+        status.setText(sentences.apply(failure));
+        Nodes.show(answer, false);
         Dialogs.fit(dialog);
     }
 }

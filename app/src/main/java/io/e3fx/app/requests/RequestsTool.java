@@ -1,6 +1,5 @@
 package io.e3fx.app.requests;
 
-import io.e3fx.app.changes.JournaledKeys;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.page.CommandTable;
 import io.e3fx.app.page.Page;
@@ -11,6 +10,7 @@ import io.e3fx.app.session.LoggedRequest;
 import io.e3fx.app.session.RawRequests;
 import io.e3fx.app.terminal.RequestText;
 import io.e3fx.icons.Icon;
+import io.e3fx.keyspace.undo.JournaledKeys;
 import io.e3fx.launcher.client.http.RawRequest;
 import java.util.List;
 
@@ -84,7 +84,7 @@ public final class RequestsTool implements RequestsPane.Actions, Tool {
         PageContext context = page.context();
         return new RequestRunDialog(
                 page.host().window(),
-                request -> keys.run(request, sender::run),
+                request -> keys.run(request, () -> sender.run(request), RawRequests.Response::reply),
                 this::askBefore,
                 context.background(),
                 context.texts(),

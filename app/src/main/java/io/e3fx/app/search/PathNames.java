@@ -4,8 +4,9 @@ import io.e3fx.app.keys.Children;
 import io.e3fx.app.keys.KeyTree;
 import io.e3fx.app.keys.TreeEntry;
 import io.e3fx.app.session.ClusterAccess;
-import io.e3fx.app.session.KeyAccess;
+import io.e3fx.launcher.client.EtcdException;
 import io.e3fx.launcher.client.Key;
+import io.e3fx.launcher.client.KeyAccess;
 import io.e3fx.launcher.client.KeyNode;
 import io.e3fx.launcher.client.Listing;
 import java.util.ArrayDeque;
@@ -115,6 +116,10 @@ public final class PathNames {
             }
         } catch (EnoughException _) {
             // The limit was reached.
+        } catch (EtcdException _) {
+            // Completion is optional, so it offers the names that have arrived.
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
         }
         return found.names.stream().sorted().toList();
     }

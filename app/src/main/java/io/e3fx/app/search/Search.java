@@ -1,19 +1,21 @@
 package io.e3fx.app.search;
 
-import io.e3fx.app.session.KeyScan;
-import io.e3fx.app.session.Problem;
+import io.e3fx.launcher.client.EtcdException;
 import io.e3fx.launcher.client.Key;
+import io.e3fx.launcher.client.KeyAccess;
 import io.e3fx.launcher.client.KeyNode;
-import io.e3fx.launcher.client.KeyRange;
-import io.e3fx.launcher.client.Listing;
+import io.e3fx.launcher.client.Scan;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.HashSet;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 
 /**
  * Streams a subtree and reports the keys that match a query, without retaining their values. Used once, by one thread.
  */
-final class Search implements Listing {
+final class Search implements Scan.Sink {
 
     /** The search stops at this many hits, which is more than a user would go through. */
     static final int MOST_HITS = 10_000;
@@ -44,16 +46,16 @@ final class Search implements Listing {
 
         /** Matching timed out on this key. */
         record TooSlow(Key key) implements End {}
-
-        /** The rest could not be read. */
-        record Failed(Problem problem) implements End {}
     }
 
     private final Query query;
     private final Consumer<? super News> listener;
     private final Set<Key> found = new HashSet<>();
-    private final Set<KeyRange> unreadable = new HashSet<>();
+
     private long lookedCount;
+
+    /** The directory of the previous key; absent if the store reports its directories itself. */
+    private Optional<Key> openDirectory = Optional.empty();
 
     Search(Query query, Consumer<? super News> listener) {
         this.query = query;
@@ -61,12 +63,12 @@ final class Search implements Listing {
     }
 
     /** Runs the search. Blocks; interruption cancels it. */
-    End run(KeyScan keys, Key directory) throws InterruptedException {
+    End run(KeyAccess keys, Key directory) throws EtcdException, InterruptedException {
+        openDirectory = keys.revisions().map(_ -> directory);
         try {
-            return switch (keys.read(directory, this)) {
-                case KeyScan.Result.Done(int refusedCount) -> new End.Done(refusedCount + unreadable.size());
-                case KeyScan.Result.Failed(Problem problem) -> new End.Failed(problem);
-            };
+            return new End.Done(keys.scan(Scan.below(directory, query.wantsValues()), this)
+                    .unreadable()
+                    .size());
         } catch (FullException _) {
             return new End.Full();
         } catch (Query.TooSlowException slow) {
@@ -80,15 +82,26 @@ final class Search implements Listing {
     }
 
     @Override
-    public void begin() {}
+    public void entry(KeyNode entry) {
+        if (openDirectory.isPresent()) {
+            // The tree shows prefixes as directories, so they are found too. The keys of each arrive together.
+            Key parent = entry.key().parent();
+            Deque<KeyNode> entered = new ArrayDeque<>();
+            for (Key above = parent; !openDirectory.get().isAtOrBelow(above); above = above.parent()) {
+                entered.push(KeyNode.directory(above));
+            }
+            entered.forEach(this::match);
+            openDirectory = Optional.of(parent);
+        }
+        match(entry);
+    }
 
-    @Override
-    public void child(KeyNode child) {
+    private void match(KeyNode node) {
         lookedCount++;
         if (lookedCount % STEP == 0) {
             listener.accept(new News.Looked(lookedCount));
         }
-        query.hit(child).filter(hit -> found.add(hit.key())).ifPresent(hit -> {
+        query.hit(node).filter(hit -> found.add(hit.key())).ifPresent(hit -> {
             listener.accept(new News.Found(hit));
             if (found.size() == MOST_HITS) {
                 throw new FullException();
@@ -97,22 +110,9 @@ final class Search implements Listing {
     }
 
     @Override
-    public void unreadable(KeyRange range) {
-        unreadable.add(range);
+    public boolean wantsTtl(KeyNode entry) {
+        return query.wantsTime() && query.hitAtAnyTime(entry).isPresent();
     }
-
-    @Override
-    public boolean wantsValues() {
-        return query.wantsValues();
-    }
-
-    @Override
-    public boolean wantsTime(KeyNode child) {
-        return query.wantsTime() && query.hitAtAnyTime(child).isPresent();
-    }
-
-    @Override
-    public void received(long bytes) {}
 
     /** Aborts the scan at the hit limit. */
     private static final class FullException extends RuntimeException {

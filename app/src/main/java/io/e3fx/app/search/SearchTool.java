@@ -1,7 +1,6 @@
 package io.e3fx.app.search;
 
 import io.e3fx.app.operations.OperationCommands;
-import io.e3fx.app.operations.TtlRun;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.page.CommandTable;
 import io.e3fx.app.page.MarkedKeys;
@@ -11,6 +10,7 @@ import io.e3fx.app.page.Tool;
 import io.e3fx.app.page.ToolPanes;
 import io.e3fx.app.session.KeyspaceSession;
 import io.e3fx.icons.Icon;
+import io.e3fx.keyspace.plan.TtlRun;
 import io.e3fx.launcher.client.Key;
 import java.time.Duration;
 import java.util.List;
@@ -53,7 +53,7 @@ public final class SearchTool implements SearchView.Actions, Tool {
         PageContext context = page.context();
         KeyspaceSession session = page.cluster().session();
         SearchViewModel model = new SearchViewModel(
-                session.scan(), page.cluster().keys().top(), session.access().separator(), context.background());
+                session.keys(), page.cluster().keys().top(), session.access().separator(), context.background());
         view = new SearchView(model, context.texts(), context.sentences(), this, context.clock());
         page.cluster().onFeeds(view::accept);
     }

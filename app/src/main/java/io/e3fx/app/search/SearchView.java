@@ -327,13 +327,13 @@ public final class SearchView extends BorderPane implements AutoCloseable {
             case State.None _, State.Running _ -> Optional.empty();
             case State.Wrong(String message) -> Optional.of(texts.get("search.wrong", message));
             case State.Stopped _ -> Optional.of(texts.get("search.stopped"));
+            case State.Failed(var why) -> Optional.of(sentences.apply(why));
             case State.Ended(Search.End end) ->
                 switch (end) {
                     case Search.End.Done(int refused) when refused == 0 -> Optional.empty();
                     case Search.End.Done(int refused) -> Optional.of(texts.get("search.refused", refused));
                     case Search.End.Full _ -> Optional.of(texts.get("search.full"));
                     case Search.End.TooSlow(Key key) -> Optional.of(texts.get("search.tooSlow", key.toString()));
-                    case Search.End.Failed(var why) -> Optional.of(sentences.apply(why));
                 };
         };
     }

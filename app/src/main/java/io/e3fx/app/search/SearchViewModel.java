@@ -5,10 +5,11 @@ import io.e3fx.app.fx.FxBatch;
 import io.e3fx.app.keys.LeaseExpirations;
 import io.e3fx.app.search.Search.End;
 import io.e3fx.app.search.Search.News;
-import io.e3fx.app.session.KeyScan;
 import io.e3fx.app.session.WatchUpdate;
+import io.e3fx.launcher.client.EtcdException;
 import io.e3fx.launcher.client.Event;
 import io.e3fx.launcher.client.Key;
+import io.e3fx.launcher.client.KeyAccess;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -41,9 +42,12 @@ public final class SearchViewModel implements AutoCloseable {
 
         /** The search finished without being cancelled. */
         record Ended(End end) implements State {}
+
+        /** The remaining keys could not be read. */
+        record Failed(EtcdException failure) implements State {}
     }
 
-    private final KeyScan keys;
+    private final KeyAccess keys;
     private final Key top;
     private final char separator;
     private final Background background;
@@ -62,12 +66,12 @@ public final class SearchViewModel implements AutoCloseable {
      * @param top the page's top directory
      * @param separator the path separator in keys
      */
-    public SearchViewModel(KeyScan keys, Key top, char separator, Background background) {
+    public SearchViewModel(KeyAccess keys, Key top, char separator, Background background) {
         this.keys = keys;
         this.top = top;
         this.separator = separator;
         this.background = background;
-        this.leases = new LeaseExpirations(keys.keys(), background, this::loadTtls);
+        this.leases = new LeaseExpirations(keys, background, this::loadTtls);
     }
 
     /** The page's top directory. */
@@ -168,8 +172,10 @@ public final class SearchViewModel implements AutoCloseable {
             }
         });
         state.set(new State.Running());
-        underWay = background.runInterruptibly(
-                () -> new Search(query, news::add).run(keys, form.directory()), end -> state.set(new State.Ended(end)));
+        underWay = background.request(
+                () -> new Search(query, news::add).run(keys, form.directory()),
+                end -> state.set(new State.Ended(end)),
+                failure -> state.set(new State.Failed(failure)));
     }
 
     /** Cancels the running search and retains its hits. */

@@ -2,8 +2,8 @@ package io.e3fx.app.session;
 
 import io.e3fx.launcher.client.ApiVersion;
 import io.e3fx.launcher.client.ClusterClient;
-import io.e3fx.launcher.client.ErrorCode;
 import io.e3fx.launcher.client.EtcdException;
+import io.e3fx.launcher.client.EtcdException.Reason;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.RefusedException;
 import java.util.Optional;
@@ -45,17 +45,17 @@ public final class ApiSearch {
             var _ = client.newestIndex(access.start());
             return Use.EMPTY;
         } catch (RefusedException refused) {
-            if (refused.error().is(ErrorCode.KEY_NOT_FOUND)) {
+            if (refused.is(Reason.NOT_FOUND)) {
                 // A mistyped v2 directory is reported if v2 is in use, instead of opening an empty v3 prefix.
                 boolean isInUse = access.api() == ApiVersion.V2
                         && !access.start().isRoot()
                         && use(access.startingAt(Key.ROOT), true) != Use.EMPTY;
                 return isInUse ? Use.PROTECTED : Use.EMPTY;
             }
-            return refused.error().is(ErrorCode.UNAUTHORIZED) ? Use.PROTECTED : Use.UNAVAILABLE;
+            return refused.is(Reason.PERMISSION_DENIED) ? Use.PROTECTED : Use.UNAVAILABLE;
         } catch (EtcdException failure) {
             // Without a quorum, a v3 login or listing fails although the API is there.
-            return Problem.of(failure) instanceof Problem.NoQuorum ? Use.PROTECTED : Use.UNAVAILABLE;
+            return failure.is(Reason.NO_QUORUM) ? Use.PROTECTED : Use.UNAVAILABLE;
         }
     }
 }

@@ -4,8 +4,9 @@ import io.e3fx.launcher.client.AccountAccess;
 import io.e3fx.launcher.client.AccountChange;
 import io.e3fx.launcher.client.Accounts;
 import io.e3fx.launcher.client.ClusterClient;
-import io.e3fx.launcher.client.ErrorCode;
 import io.e3fx.launcher.client.EtcdException;
+import io.e3fx.launcher.client.EtcdException.Reason;
+import io.e3fx.launcher.client.RefusedException;
 import io.e3fx.launcher.client.WritableKeys;
 import java.util.List;
 import java.util.Optional;
@@ -39,15 +40,14 @@ public final class ClusterAccounts {
      * Tests a login by reading the first key that the user would see.
      *
      * @param access a connection with the user's credentials
-     * @return the failure; absent if the user is accepted
      */
-    public static Optional<Problem> refusal(ClusterAccess access) throws InterruptedException {
+    public static void checkLogin(ClusterAccess access) throws EtcdException, InterruptedException {
         try (ClusterClient client = Clients.open(access, access.options())) {
             var _ = FirstChild.of(client, access.start());
-            return Optional.empty();
-        } catch (EtcdException failure) {
-            return Optional.of(Problem.of(failure))
-                    .filter(why -> !(why instanceof Problem.Refused(var error) && error.is(ErrorCode.KEY_NOT_FOUND)));
+        } catch (RefusedException rejected) {
+            if (!rejected.is(Reason.NOT_FOUND)) {
+                throw rejected;
+            }
         }
     }
 
@@ -60,23 +60,14 @@ public final class ClusterAccounts {
         }
     }
 
-    public Result<Accounts> read() throws InterruptedException {
-        return Result.of(polls::read);
+    public Accounts read() throws EtcdException, InterruptedException {
+        return polls.read();
     }
 
-    /**
-     * Applies the changes in order and stops at the first failure, without rolling back.
-     *
-     * @return the failure, if any
-     */
-    public Optional<Problem> apply(List<AccountChange> changes) throws InterruptedException {
-        try {
-            for (AccountChange change : changes) {
-                actions.apply(change);
-            }
-            return Optional.empty();
-        } catch (EtcdException failure) {
-            return Optional.of(Problem.of(failure));
+    /** Applies the changes in order and stops at the first failure, without rolling back. */
+    public void apply(List<AccountChange> changes) throws EtcdException, InterruptedException {
+        for (AccountChange change : changes) {
+            actions.apply(change);
         }
     }
 }

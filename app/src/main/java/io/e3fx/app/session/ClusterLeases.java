@@ -1,16 +1,18 @@
 package io.e3fx.app.session;
 
-import io.e3fx.launcher.client.ErrorCode;
+import io.e3fx.launcher.client.EtcdException;
+import io.e3fx.launcher.client.EtcdException.Reason;
 import io.e3fx.launcher.client.FanOut;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.Lease;
 import io.e3fx.launcher.client.LeaseAccess;
 import io.e3fx.launcher.client.Scheduler;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.Set;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
@@ -58,43 +60,41 @@ public final class ClusterLeases {
     }
 
     /** All leases with their keys. */
-    public Result<Listed> list() throws InterruptedException {
-        Result<List<Long>> ids = Result.of(polls::ids);
-        if (ids instanceof Result.Failed<List<Long>>(Problem problem)) {
-            return new Result.Failed<>(problem);
-        }
-        List<Long> all = ((Result.Done<List<Long>>) ids).value();
-        List<Lease> leases = new ArrayList<>();
-        int leftOut = Math.max(0, all.size() - MOST);
-        for (Result<Optional<Lease>> one : readAll(all.stream().limit(MOST).toList())) {
-            switch (one) {
-                case Result.Done<Optional<Lease>>(Optional<Lease> lease) -> lease.ifPresent(leases::add);
-                case Result.Failed<Optional<Lease>>(Problem.Refused refused)
-                when refused.error().is(ErrorCode.UNAUTHORIZED) -> leftOut++;
-                case Result.Failed<Optional<Lease>>(Problem problem) -> {
-                    return new Result.Failed<>(problem);
+    public Listed list() throws EtcdException, InterruptedException {
+        List<Long> ids = polls.ids();
+        Queue<EtcdException> failures = new ConcurrentLinkedQueue<>();
+        List<Optional<Lease>> leases;
+        try (ExecutorService threads = Executors.newFixedThreadPool(AT_ONCE, scheduler.threads("lease-read"))) {
+            leases = FanOut.poll(threads, ids.stream().limit(MOST).toList(), id -> {
+                try {
+                    return polls.read(id);
+                } catch (EtcdException failure) {
+                    failures.add(failure);
+                    return Optional.empty();
                 }
+            });
+        }
+        for (EtcdException failure : failures) {
+            if (!failure.is(Reason.PERMISSION_DENIED)) {
+                throw failure;
             }
         }
-        return new Result.Done<>(new Listed(leases, leftOut));
-    }
-
-    private List<Result<Optional<Lease>>> readAll(List<Long> ids) throws InterruptedException {
-        try (ExecutorService threads = Executors.newFixedThreadPool(AT_ONCE, scheduler.threads("lease-read"))) {
-            return FanOut.poll(threads, ids, id -> Result.of(() -> polls.read(id)));
-        }
+        return new Listed(
+                leases.stream().flatMap(Optional::stream).toList(), ids.size() - leases.size() + failures.size());
     }
 
     /** The lease of a key; absent when it has none, or none that the user may see. */
     public Optional<Lease> ofKey(Key key) throws InterruptedException {
-        return Result.of(() -> polls.ofKey(key)) instanceof Result.Done<Optional<Lease>>(var lease)
-                ? lease
-                : Optional.empty();
+        try {
+            return polls.ofKey(key);
+        } catch (EtcdException _) {
+            return Optional.empty();
+        }
     }
 
     /** Grants a lease, and returns its ID. */
-    public Result<Long> grant(Duration time) throws InterruptedException {
-        return Result.of(() -> actions.grant(time));
+    public long grant(Duration time) throws EtcdException, InterruptedException {
+        return actions.grant(time);
     }
 
     /**
@@ -103,38 +103,32 @@ public final class ClusterLeases {
      *
      * @return the current lease if it was not revoked
      */
-    public Result<Optional<Lease>> revoke(Lease shown) throws InterruptedException {
-        return Result.of(() -> {
-            Optional<Lease> other = actions.read(shown.id())
-                    .filter(now -> now.keyCount() > shown.keyCount()
-                            || !Set.copyOf(shown.keys()).containsAll(now.keys()));
-            if (other.isEmpty()) {
-                actions.revoke(shown.id());
-            }
-            return other;
-        });
+    public Optional<Lease> revoke(Lease shown) throws EtcdException, InterruptedException {
+
+        Optional<Lease> other = actions.read(shown.id())
+                .filter(now -> now.keyCount() > shown.keyCount()
+                        || !Set.copyOf(shown.keys()).containsAll(now.keys()));
+        if (other.isEmpty()) {
+            actions.revoke(shown.id());
+        }
+        return other;
     }
 
-    /**
-     * Renews a lease until it is gone or the cluster rejects the renewal. Retries while the cluster is unreachable.
-     *
-     * @return the rejection; absent if the lease has expired or was revoked
-     */
-    public Optional<Problem> keepAlive(long id) throws InterruptedException {
+    /** Renews a lease until it has expired or was revoked. Retries while the cluster is unreachable. */
+    public void keepAlive(long id) throws EtcdException, InterruptedException {
         Duration pause = RETRY;
         while (true) {
-            switch (Polling.read(() -> Result.of(() -> polls.renew(id)))) {
-                case Result.Done<Duration>(Duration time)
-                when time.isZero() -> {
-                    return Optional.empty();
+            try {
+                Duration ttl = Polling.read(() -> polls.renew(id));
+                if (ttl.isZero()) {
+                    return;
                 }
-                case Result.Done<Duration>(Duration time) -> pause = time.dividedBy(RENEWALS);
-                case Result.Failed<Duration>(Problem problem)
-                when problem.mayPass() || problem instanceof Problem.Unknown ->
-                    pause = pause.compareTo(RETRY) < 0 ? pause : RETRY;
-                case Result.Failed<Duration>(Problem problem) -> {
-                    return Optional.of(problem);
+                pause = ttl.dividedBy(RENEWALS);
+            } catch (EtcdException failure) {
+                if (!failure.mayPass() && !failure.is(Reason.OUTCOME_UNKNOWN)) {
+                    throw failure;
                 }
+                pause = pause.compareTo(RETRY) < 0 ? pause : RETRY;
             }
             scheduler.sleep(pause);
         }

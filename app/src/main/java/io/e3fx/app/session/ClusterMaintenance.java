@@ -1,8 +1,8 @@
 package io.e3fx.app.session;
 
 import io.e3fx.launcher.client.Endpoint;
-import io.e3fx.launcher.client.ErrorCode;
 import io.e3fx.launcher.client.EtcdException;
+import io.e3fx.launcher.client.EtcdException.Reason;
 import io.e3fx.launcher.client.Maintenance;
 import io.e3fx.launcher.client.Maintenance.Alarm;
 import io.e3fx.launcher.client.RefusedException;
@@ -67,41 +67,38 @@ public final class ClusterMaintenance {
         void at(String member, double share);
     }
 
-    /** The result of a maintenance operation. Immutable. */
-    public sealed interface Result {
+    /** How an operation ended if none of its requests failed. Immutable. */
+    public sealed interface Outcome {
 
-        record Done() implements Result {}
+        record Done() implements Outcome {}
 
         /** The user cancelled the operation. */
-        record Ended() implements Result {}
-
-        /** The cluster rejected the request or did not respond. */
-        record Failed(Problem problem) implements Result {}
+        record Ended() implements Outcome {}
 
         /** The file could not be written. */
-        record NotWritten(String details) implements Result {}
+        record NotWritten(String details) implements Outcome {}
 
         /** Nothing was done, because these members are needed and not available. */
-        record Unreachable(List<MemberView> members) implements Result {}
+        record Unreachable(List<MemberView> members) implements Outcome {}
 
         /**
          * A verified snapshot is in the file.
          *
          * @param isCurrent whether it is known to hold all writes that were acknowledged before the download
          */
-        record Saved(Path file, String member, long revision, boolean isCurrent) implements Result {}
+        record Saved(Path file, String member, long revision, boolean isCurrent) implements Outcome {}
 
         /** Nothing was saved, because the member's snapshot is older than the cluster's data. */
-        record Outdated(String member, long revision, long clusterRevision) implements Result {}
+        record Outdated(String member, long revision, long clusterRevision) implements Outcome {}
 
         /** Nothing was saved, because the member's snapshot failed verification. */
-        record Corrupt(String member, String details) implements Result {}
+        record Corrupt(String member, String details) implements Outcome {}
 
         /** The space is reclaimed, but this member still exceeds its quota, so no alarm was disarmed. */
-        record OverQuota(String member, long bytes, long quotaBytes) implements Result {}
+        record OverQuota(String member, long bytes, long quotaBytes) implements Outcome {}
 
         /** The space is reclaimed and NOSPACE is disarmed; without a known quota, it may come back with the next write. */
-        record Disarmed(boolean isQuotaKnown) implements Result {}
+        record Disarmed(boolean isQuotaKnown) implements Outcome {}
     }
 
     /** The size of a member's database before and after defragmentation. */
@@ -117,7 +114,7 @@ public final class ClusterMaintenance {
     }
 
     private interface Work {
-        Result run() throws EtcdException, IOException, InterruptedException;
+        Outcome run() throws EtcdException, IOException, InterruptedException;
     }
 
     private final Maintenance maintenance;
@@ -158,37 +155,37 @@ public final class ClusterMaintenance {
     }
 
     /** Compacts the history before the given revision. Also succeeds if it is already compacted. */
-    public Result compact(long index) {
+    public Outcome compact(long index) throws EtcdException {
         return run(() -> {
             try {
                 maintenance.compact(index);
             } catch (RefusedException refused) {
-                if (!refused.error().is(ErrorCode.EVENT_INDEX_CLEARED)) {
+                if (!refused.is(Reason.COMPACTED)) {
                     throw refused;
                 }
             }
-            return new Result.Done();
+            return new Outcome.Done();
         });
     }
 
-    public Result disarm(List<Alarm> alarms) {
+    public Outcome disarm(List<Alarm> alarms) throws EtcdException {
         return run(() -> {
             for (Alarm alarm : alarms) {
                 maintenance.disarm(alarm);
             }
-            return new Result.Done();
+            return new Outcome.Done();
         });
     }
 
     /** Transfers leadership to the given member. */
-    public Result moveLeader(ClusterView cluster, MemberView next) {
+    public Outcome moveLeader(ClusterView cluster, MemberView next) throws EtcdException {
         MaintenanceMembers members = new MaintenanceMembers(cluster);
         if (members.leaderCandidates().stream().noneMatch(member -> member.id().equals(next.id()))) {
-            return new Result.Unreachable(members.skipped());
+            return new Outcome.Unreachable(members.skipped());
         }
         return run(() -> {
             maintenance.moveLeader(endpoint(cluster.leader().orElseThrow()), next.id());
-            return new Result.Done();
+            return new Outcome.Done();
         });
     }
 
@@ -197,22 +194,22 @@ public final class ClusterMaintenance {
      *
      * @param done receives the result of each member
      */
-    public Result defragment(ClusterView cluster, List<Defragmented> done, Monitor monitor) {
+    public Outcome defragment(ClusterView cluster, List<Defragmented> done, Monitor monitor) throws EtcdException {
         MaintenanceMembers choice = new MaintenanceMembers(cluster);
         List<MemberView> members = choice.ready();
         if (members.isEmpty()) {
-            return new Result.Unreachable(choice.skipped());
+            return new Outcome.Unreachable(choice.skipped());
         }
         return run(() -> {
             for (int i = 0; i < members.size(); i++) {
                 if (monitor.isEnded()) {
-                    return new Result.Ended();
+                    return new Outcome.Ended();
                 }
                 MemberView member = members.get(i);
                 monitor.at(member.name(), (double) i / members.size());
                 done.add(SpaceReclaim.defragment(maintenance, member));
             }
-            return new Result.Done();
+            return new Outcome.Done();
         });
     }
 
@@ -222,26 +219,25 @@ public final class ClusterMaintenance {
      *
      * @param done receives the result of each member
      */
-    public Result reclaim(ClusterView cluster, long revision, List<Defragmented> done, Monitor monitor) {
+    public Outcome reclaim(ClusterView cluster, long revision, List<Defragmented> done, Monitor monitor)
+            throws EtcdException {
         return run(() -> new SpaceReclaim(maintenance, quotas, monitor).run(cluster, revision, done));
     }
 
     /** Saves the cluster's database. An existing file is replaced only by a complete and verified snapshot. */
-    public Result snapshot(ClusterView cluster, Path file, Monitor monitor) {
+    public Outcome snapshot(ClusterView cluster, Path file, Monitor monitor) throws EtcdException {
         return run(() ->
                 new SnapshotDownload(maintenance, file.toAbsolutePath(), monitor).run(new MaintenanceMembers(cluster)));
     }
 
-    private static Result run(Work work) {
+    private static Outcome run(Work work) throws EtcdException {
         try {
             return work.run();
-        } catch (EtcdException failure) {
-            return new Result.Failed(Problem.of(failure));
         } catch (IOException failure) {
-            return new Result.NotWritten(String.valueOf(failure.getMessage()));
+            return new Outcome.NotWritten(String.valueOf(failure.getMessage()));
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
-            return new Result.Ended();
+            return new Outcome.Ended();
         }
     }
 

@@ -2,6 +2,7 @@ package io.e3fx.app.session;
 
 import io.e3fx.app.session.MemberView.Standing;
 import io.e3fx.launcher.client.Endpoint;
+import io.e3fx.launcher.client.EtcdException;
 import io.e3fx.launcher.client.MemberPoller;
 import java.util.Comparator;
 import java.util.List;
@@ -15,7 +16,7 @@ import java.util.Set;
  * @param members sorted by name; members partitioned from the leader are marked as isolated
  * @param problem why the member list could not be read, in which case the previous list is used
  */
-public record ClusterView(List<MemberView> members, Optional<Problem> problem) {
+public record ClusterView(List<MemberView> members, Optional<EtcdException> problem) {
 
     /** The view before the first round. */
     public static final ClusterView NOTHING = new ClusterView(List.of(), Optional.empty());

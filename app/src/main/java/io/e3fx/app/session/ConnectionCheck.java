@@ -8,8 +8,8 @@ import io.e3fx.launcher.client.ClientLimits;
 import io.e3fx.launcher.client.ClusterClient;
 import io.e3fx.launcher.client.Credentials;
 import io.e3fx.launcher.client.Endpoint;
-import io.e3fx.launcher.client.ErrorCode;
 import io.e3fx.launcher.client.EtcdException;
+import io.e3fx.launcher.client.EtcdException.Reason;
 import io.e3fx.launcher.client.Member;
 import io.e3fx.launcher.client.RefusedException;
 import io.e3fx.launcher.client.UnavailableException;
@@ -211,7 +211,7 @@ public final class ConnectionCheck {
         try (V3Client client = Clients.v3(List.of(endpoint), access.options().withLimits(limits()))) {
             return Optional.of(client.maintenance().status(endpoint).version());
         } catch (RefusedException e) {
-            return e.error().is(ErrorCode.UNAUTHORIZED) ? Optional.of("") : Optional.empty();
+            return e.is(Reason.PERMISSION_DENIED) ? Optional.of("") : Optional.empty();
         } catch (EtcdException _) {
             return Optional.empty();
         }
@@ -230,15 +230,9 @@ public final class ConnectionCheck {
         if (isSilence(failure)) {
             return new ConnectionFinding.Silent(endpoint.authority());
         }
-        return failure instanceof UnavailableException
-                ? new ConnectionFinding.NotEtcd(String.valueOf(failure.getMessage()))
-                : notEtcd(Problem.of(failure));
-    }
-
-    private static ConnectionFinding notEtcd(Problem problem) {
-        return problem instanceof Problem.NotEtcd other
-                ? new ConnectionFinding.NotEtcd(other.details())
-                : new ConnectionFinding.Other(problem);
+        return failure instanceof UnavailableException || failure.is(Reason.NOT_ETCD)
+                ? new ConnectionFinding.NotEtcd(failure.details())
+                : new ConnectionFinding.Other(failure);
     }
 
     private boolean speaksTls() {
@@ -287,16 +281,16 @@ public final class ConnectionCheck {
     }
 
     private ConnectionFinding v3Finding(EtcdException failure, String version) {
-        Problem problem = Problem.of(failure);
+
         // A login needs a quorum, so there is no data to offer to a user with a password.
-        if (problem instanceof Problem.NoQuorum && access.credentials().isEmpty()) {
+        if (failure.is(Reason.NO_QUORUM) && access.credentials().isEmpty()) {
             return new ConnectionFinding.NoQuorum();
         }
-        boolean isBlocked = problem instanceof Problem.Unreachable
+        boolean isBlocked = failure.is(Reason.UNREACHABLE)
                 && failure instanceof UnavailableException unavailable
                 && Set.of(Attempt.Kind.BROKEN, Attempt.Kind.NOT_TRUSTED)
                         .contains(unavailable.attempts().getFirst().kind());
-        return isBlocked ? new ConnectionFinding.NoGrpc(version) : new ConnectionFinding.Other(problem);
+        return isBlocked ? new ConnectionFinding.NoGrpc(version) : new ConnectionFinding.Other(failure);
     }
 
     private ConnectionFinding stranger() {
@@ -341,7 +335,7 @@ public final class ConnectionCheck {
                 }
             };
         } catch (EtcdException failure) {
-            return failed(CheckStep.KEYS, new ConnectionFinding.Other(Problem.of(failure)));
+            return failed(CheckStep.KEYS, new ConnectionFinding.Other(failure));
         }
     }
 
@@ -364,13 +358,14 @@ public final class ConnectionCheck {
                         new CheckResult.Step.Warned(taken(), new ConnectionFinding.MembersElsewhere(elsewhere)));
             }
         } catch (EtcdException failure) {
-            Problem problem = Problem.of(failure);
-            boolean isRefused = problem instanceof Problem.Refused(var error) && error.is(ErrorCode.UNAUTHORIZED);
+
             tell(
                     CheckStep.MEMBERS,
                     new CheckResult.Step.Warned(
                             taken(),
-                            isRefused ? new ConnectionFinding.NeedsUser() : new ConnectionFinding.Other(problem)));
+                            failure.is(Reason.PERMISSION_DENIED)
+                                    ? new ConnectionFinding.NeedsUser()
+                                    : new ConnectionFinding.Other(failure)));
         }
     }
 

@@ -2,6 +2,7 @@ package io.e3fx.app.session;
 
 import io.e3fx.app.ssh.SshFailure;
 import io.e3fx.launcher.client.Endpoint;
+import io.e3fx.launcher.client.EtcdException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -73,7 +74,7 @@ public sealed interface ConnectionFinding {
     record MembersElsewhere(List<Elsewhere> members) implements ConnectionFinding {}
 
     /** Any other request failure. */
-    record Other(Problem problem) implements ConnectionFinding {}
+    record Other(EtcdException problem) implements ConnectionFinding {}
 
     /**
      * A member that is unreachable at its advertised URL.

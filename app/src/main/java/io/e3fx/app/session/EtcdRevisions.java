@@ -1,48 +1,35 @@
 package io.e3fx.app.session;
 
-import io.e3fx.launcher.client.ClusterClient;
-import io.e3fx.launcher.client.ErrorCode;
 import io.e3fx.launcher.client.EtcdException;
+import io.e3fx.launcher.client.EtcdException.Reason;
+import io.e3fx.launcher.client.KeyAccess;
 import io.e3fx.launcher.client.RefusedException;
 import io.e3fx.launcher.client.v3.V3Client;
 import java.util.function.Function;
 
 /** The revisions that a v3 cluster has not compacted. Thread-safe. */
-final class EtcdRevisions implements PastRevisions {
+record EtcdRevisions(V3Client client, Function<V3Client, KeyAccess> keys) implements PastRevisions {
 
-    private final V3Client client;
-    private final Function<ClusterClient, KeyAccess> keys;
-
-    EtcdRevisions(V3Client client, Function<ClusterClient, KeyAccess> keys) {
-        this.client = client;
-        this.keys = keys;
+    @Override
+    public long current() throws EtcdException, InterruptedException {
+        return client.confirm().etcdIndex().orElse(1);
     }
 
     @Override
-    public Result<Long> current() throws InterruptedException {
-        return Result.of(this::currentRevision);
-    }
+    public Availability availability(long revision) throws EtcdException, InterruptedException {
 
-    @Override
-    public Result<Availability> availability(long revision) throws InterruptedException {
-        return Result.of(() -> {
-            long current = currentRevision();
-            if (revision > current) {
-                return new Availability.Future(current);
-            }
-            return isCompacted(revision)
-                    ? new Availability.Compacted(oldest(revision, current), current)
-                    : new Availability.Available(current);
-        });
+        long current = current();
+        if (revision > current) {
+            return new Availability.Future(current);
+        }
+        return isCompacted(revision)
+                ? new Availability.Compacted(oldest(revision, current), current)
+                : new Availability.Available(current);
     }
 
     @Override
     public KeyAccess keysAt(long revision) {
         return keys.apply(client.at(revision));
-    }
-
-    private long currentRevision() throws EtcdException, InterruptedException {
-        return client.confirm().etcdIndex().orElse(1);
     }
 
     /** A binary search, because the error of a range request does not name the compacted revision. */
@@ -65,7 +52,7 @@ final class EtcdRevisions implements PastRevisions {
             var _ = client.at(revision).confirm();
             return false;
         } catch (RefusedException refused) {
-            if (refused.error().is(ErrorCode.EVENT_INDEX_CLEARED)) {
+            if (refused.is(Reason.COMPACTED)) {
                 return true;
             }
             throw refused;

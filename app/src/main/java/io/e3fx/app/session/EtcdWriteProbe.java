@@ -1,9 +1,11 @@
 package io.e3fx.app.session;
 
+import io.e3fx.launcher.client.ClientException;
 import io.e3fx.launcher.client.ClientOptions;
 import io.e3fx.launcher.client.ClusterIdentity;
 import io.e3fx.launcher.client.Endpoint;
 import io.e3fx.launcher.client.EtcdException;
+import io.e3fx.launcher.client.EtcdException.Reason;
 import io.e3fx.launcher.client.v3.V3Client;
 import java.time.Duration;
 import java.util.List;
@@ -36,20 +38,16 @@ final class EtcdWriteProbe implements WriteProbe, AutoCloseable {
     }
 
     @Override
-    public Result<Duration> send(Endpoint endpoint) throws InterruptedException {
-        try {
-            V3Client member = client().via(endpoint);
-            // Another cluster may have taken over the port.
-            Optional<String> id = member.members().clusterId();
-            if (id.isEmpty() || !id.equals(cluster.id())) {
-                return new Result.Failed<>(new Problem.OtherCluster(endpoint.toString()));
-            }
-            long startNanos = options.scheduler().nanoTime();
-            member.commitNoOp();
-            return new Result.Done<>(options.scheduler().since(startNanos));
-        } catch (EtcdException failure) {
-            return new Result.Failed<>(Problem.of(failure));
+    public Duration send(Endpoint endpoint) throws EtcdException, InterruptedException {
+        V3Client member = client().via(endpoint);
+        // Another cluster may have taken over the port.
+        Optional<String> id = member.members().clusterId();
+        if (id.isEmpty() || !id.equals(cluster.id())) {
+            throw new ClientException(Reason.OTHER_CLUSTER, endpoint.toString());
         }
+        long startNanos = options.scheduler().nanoTime();
+        member.commitNoOp();
+        return options.scheduler().since(startNanos);
     }
 
     private synchronized V3Client client() throws InterruptedException {

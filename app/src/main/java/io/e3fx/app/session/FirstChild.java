@@ -5,6 +5,7 @@ import io.e3fx.launcher.client.EtcdException;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
 import io.e3fx.launcher.client.Listing;
+import io.e3fx.launcher.client.RefusedException;
 import java.util.Optional;
 
 /** Reads a directory as far as its first child. */
@@ -20,7 +21,9 @@ final class FirstChild extends RuntimeException implements Listing {
     static Optional<KeyNode> of(ClusterClient client, Key directory) throws EtcdException, InterruptedException {
         FirstChild found = new FirstChild();
         try {
-            client.list(directory, found);
+            if (client.keys().list(directory, found).node().isEmpty()) {
+                throw RefusedException.notFound(directory);
+            }
         } catch (FirstChild enough) {
             return enough.child;
         }

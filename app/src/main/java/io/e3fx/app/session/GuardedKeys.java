@@ -1,16 +1,20 @@
 package io.e3fx.app.session;
 
 import io.e3fx.app.kubernetes.KubernetesObject;
+import io.e3fx.launcher.client.EtcdException;
 import io.e3fx.launcher.client.Key;
+import io.e3fx.launcher.client.KeyAccess;
 import io.e3fx.launcher.client.KeyNode;
 import io.e3fx.launcher.client.Listing;
 import io.e3fx.launcher.client.Mutation;
+import io.e3fx.launcher.client.Revisions;
+import io.e3fx.launcher.client.Scan;
 import io.e3fx.launcher.client.Write;
+import io.e3fx.launcher.client.WriteOutcome;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 /** Passes the values that are read to the {@link KubernetesGuard}, and consults it before each write. Thread-safe. */
@@ -30,25 +34,26 @@ final class GuardedKeys implements KeyAccess {
     }
 
     @Override
-    public ReadResult list(Key directory, Listing listing) {
-        ReadResult result = keys.list(directory, listing);
-        if (result instanceof ReadResult.Found found) {
-            guard.observe(found.node());
-        }
-        return result;
+    public Lookup list(Key directory, Listing listing) throws EtcdException, InterruptedException {
+        Lookup found = keys.list(directory, listing);
+        found.node().ifPresent(guard::observe);
+        return found;
     }
 
     @Override
-    public Result<List<KeyNode>> readAll(List<Key> wanted) throws InterruptedException {
-        Result<List<KeyNode>> result = keys.readAll(wanted);
-        if (result instanceof Result.Done<List<KeyNode>>(List<KeyNode> nodes)) {
-            nodes.forEach(guard::observe);
-        }
-        return result;
+    public Scan.Coverage scan(Scan scan, Scan.Sink listener) throws EtcdException, InterruptedException {
+        return keys.scan(scan, listener);
     }
 
     @Override
-    public Result<Optional<Instant>> leaseExpiration(long lease) throws InterruptedException {
+    public List<KeyNode> readAll(List<Key> wanted) throws EtcdException, InterruptedException {
+        List<KeyNode> nodes = keys.readAll(wanted);
+        nodes.forEach(guard::observe);
+        return nodes;
+    }
+
+    @Override
+    public Optional<Instant> leaseExpiration(long lease) throws EtcdException, InterruptedException {
         return keys.leaseExpiration(lease);
     }
 
@@ -58,45 +63,51 @@ final class GuardedKeys implements KeyAccess {
     }
 
     @Override
-    public KeyAccess persistent(BooleanSupplier isGivenUp) {
-        return new GuardedKeys(keys.persistent(isGivenUp), guard, true);
+    public KeyAccess persistent(BooleanSupplier isCancelled) {
+        return new GuardedKeys(keys.persistent(isCancelled), guard, true);
     }
 
     @Override
-    public WriteResult write(Write write) {
-        return check(List.of(write)).orElseGet(() -> keys.write(write));
+    public WriteOutcome write(Write write) {
+        WriteOutcome outcome = check(List.of(write)).orElseGet(() -> keys.write(write));
+        if (outcome instanceof WriteOutcome.Conflict conflict) {
+            conflict.current().ifPresent(guard::observe);
+        }
+        return outcome;
     }
 
     @Override
-    public void apply(Mutation mutation, int maxInFlight, BooleanSupplier isStopped, Consumer<List<GroupWrite>> sink) {
+    public void apply(Mutation mutation, int maxInFlight, BooleanSupplier isStopped, Mutation.Listener listener) {
         List<Mutation.Group> groups = mutation.groups();
         check(groups.stream().flatMap(group -> group.writes().stream()).toList())
                 .ifPresentOrElse(
-                        rejected -> sink.accept(IntStream.range(0, groups.size())
-                                .filter(index -> !groups.get(index).isImpliedByKeys())
-                                .mapToObj(index -> new GroupWrite(
+                        rejected -> listener.completed(IntStream.range(0, groups.size())
+                                .mapToObj(index -> new Mutation.Step(
                                         index, groups.get(index).writes().getFirst(), rejected))
                                 .toList()),
-                        () -> keys.apply(mutation, maxInFlight, isStopped, sink));
+                        () -> keys.apply(mutation, maxInFlight, isStopped, listener));
     }
 
-    private Optional<WriteResult> check(List<Write> writes) {
+    private Optional<WriteOutcome> check(List<Write> writes) {
         if (isImporting || writes.isEmpty()) {
             return Optional.empty();
         }
-        Optional<Problem> problem = guard.check(
-                writes.stream()
-                        .filter(write -> !(write instanceof Write.DeleteTree))
-                        .map(Write::key)
-                        .toList(),
-                writes.stream()
-                        .filter(Write.DeleteTree.class::isInstance)
-                        .map(Write::key)
-                        .toList());
+        try {
+            guard.check(
+                    writes.stream()
+                            .filter(write -> !(write instanceof Write.DeletePrefix))
+                            .map(Write::key)
+                            .toList(),
+                    writes.stream()
+                            .filter(Write.DeletePrefix.class::isInstance)
+                            .map(Write::key)
+                            .toList());
+        } catch (EtcdException failure) {
+            return Optional.of(new WriteOutcome.Rejected(failure));
+        }
         isImporting = isTask
-                && problem.isEmpty()
                 && guard.state() == KubernetesGuard.State.IDLE
                 && writes.stream().map(Write::value).anyMatch(KubernetesObject::isStoredByKubernetes);
-        return problem.map(WriteResult.NotDone::new);
+        return Optional.empty();
     }
 }

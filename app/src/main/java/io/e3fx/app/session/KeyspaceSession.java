@@ -1,5 +1,7 @@
 package io.e3fx.app.session;
 
+import io.e3fx.launcher.client.EtcdException;
+import io.e3fx.launcher.client.KeyAccess;
 import io.e3fx.launcher.usage.ClusterScan;
 import io.e3fx.snapshot.SnapshotIndex;
 import java.util.Optional;
@@ -44,17 +46,19 @@ public interface KeyspaceSession extends AutoCloseable {
     /** Reads and writes keys. */
     KeyAccess keys();
 
-    /** Reads whole directories, including those that are not open. */
-    KeyScan scan();
-
     /** The rule that allows or rejects writes. */
     ConnectionWriteRule writeRule();
 
     /** The current revision, by a linearizable read; absent if the keyspace has no revisions. Blocks. */
-    Result<OptionalLong> revision() throws InterruptedException;
+    OptionalLong revision() throws EtcdException, InterruptedException;
 
     /** The keys at earlier revisions. */
     default Optional<PastRevisions> pastRevisions() {
+        return Optional.empty();
+    }
+
+    /** Absent for a keyspace that needs no {@link KubernetesGuard}. */
+    default Optional<KubernetesGuard.Sampler> sampler() {
         return Optional.empty();
     }
 

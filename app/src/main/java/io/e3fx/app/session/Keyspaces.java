@@ -205,7 +205,7 @@ public final class Keyspaces implements AutoCloseable {
                 }
                 case WatchUpdate.Stale stale -> {
                     isLive = false;
-                    if (stale.problem() instanceof Problem.Refused) {
+                    if (stale.problem() instanceof RefusedException) {
                         // The other API has its own users, and may accept this one.
                         report(api, Optional.empty());
                         startCounting(api.other(), this);

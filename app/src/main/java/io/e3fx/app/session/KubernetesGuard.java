@@ -2,9 +2,14 @@ package io.e3fx.app.session;
 
 import io.e3fx.app.kubernetes.KubernetesObject;
 import io.e3fx.launcher.client.Bytes;
+import io.e3fx.launcher.client.ClientException;
 import io.e3fx.launcher.client.EtcdError;
+import io.e3fx.launcher.client.EtcdException;
+import io.e3fx.launcher.client.EtcdException.Reason;
 import io.e3fx.launcher.client.Key;
+import io.e3fx.launcher.client.KeyAccess;
 import io.e3fx.launcher.client.KeyNode;
+import io.e3fx.launcher.client.RefusedException;
 import io.e3fx.launcher.client.http.RawRequest;
 import io.e3fx.launcher.client.v3.ValueSample;
 import io.e3fx.launcher.client.v3.ValueSample.Outcome;
@@ -32,6 +37,12 @@ public final class KubernetesGuard {
         LIFTED
     }
 
+    /** Starts a sample of the cluster's values. */
+    @FunctionalInterface
+    public interface Sampler {
+        ValueSample within(ValueSample.Bounds bounds);
+    }
+
     private static final ValueSample.Bounds KEYSPACE = new ValueSample.Bounds(32, 24);
     private static final ValueSample.Bounds DELETED_DIRECTORY = new ValueSample.Bounds(256, 40);
     private static final ValueSample.Bounds ONE_PAGE = new ValueSample.Bounds(8, 1);
@@ -45,9 +56,8 @@ public final class KubernetesGuard {
             Pattern.compile("/v2/.*|/v3\\w*/(maintenance/.*|auth/.*|cluster/.*|kv/compaction|lease/(grant|keepalive))");
 
     private static final Pattern REQUEST_KEY = Pattern.compile("\"key\"\\s*:\\s*\"([^\"]+)\"");
-    private static final Problem BLOCKED = new Problem.Refused(EtcdError.READ_ONLY);
 
-    private final Optional<Revisions> revisions;
+    private final Optional<Sampler> sampler;
     private final AtomicReference<State> state = new AtomicReference<>(State.IDLE);
     private final AtomicBoolean needsSample = new AtomicBoolean(true);
     private final Lock sampling = new ReentrantLock();
@@ -57,11 +67,11 @@ public final class KubernetesGuard {
     /**
      * Sends no requests yet.
      *
-     * @param revisions absent for a keyspace that needs no guard
+     * @param sampler absent for a keyspace that needs no guard
      * @param changed called, on any thread, when the state has changed
      */
-    public KubernetesGuard(Optional<Revisions> revisions, Runnable changed) {
-        this.revisions = revisions;
+    public KubernetesGuard(Optional<Sampler> sampler, Runnable changed) {
+        this.sampler = sampler;
         this.changed = changed;
     }
 
@@ -93,42 +103,49 @@ public final class KubernetesGuard {
     }
 
     /**
-     * Why keys may not be changed; absent if they may. Blocks, and fails if the cluster cannot be sampled.
+     * Throws if the keys may not be changed, or if the cluster cannot be sampled. Blocks.
      *
      * @param keys that will be written
      * @param directories that will be deleted with their contents
      */
-    public Optional<Problem> check(List<Key> keys, List<Key> directories) {
+    public void check(List<Key> keys, List<Key> directories) throws EtcdException {
         try {
-            Optional<Problem> failure = sampleKeyspace();
-            List<Key> parents = hasSeenAll
-                    ? List.of()
-                    : keys.stream()
-                            .map(Key::parent)
-                            .distinct()
-                            .limit(MAX_PARENTS)
-                            .toList();
-            failure = failure.isPresent() ? failure : sampleEach(parents, ONE_PAGE);
-            failure = failure.isPresent() ? failure : sampleEach(directories, DELETED_DIRECTORY);
-            return state() == State.GUARDING ? Optional.of(BLOCKED) : failure;
+            sampleKeyspace();
+            if (!hasSeenAll) {
+                sampleEach(
+                        keys.stream()
+                                .map(Key::parent)
+                                .distinct()
+                                .limit(MAX_PARENTS)
+                                .toList(),
+                        ONE_PAGE);
+            }
+            sampleEach(directories, DELETED_DIRECTORY);
+        } catch (EtcdException failure) {
+            throw state() == State.GUARDING ? new RefusedException(EtcdError.READ_ONLY) : failure;
         } catch (InterruptedException _) {
+            // The write has not been sent, so its outcome is not unknown.
             Thread.currentThread().interrupt();
-            return Optional.of(new Problem.Unreachable("interrupted"));
+            throw new ClientException(Reason.UNREACHABLE, "interrupted");
+        }
+        if (state() == State.GUARDING) {
+            throw new RefusedException(EtcdError.READ_ONLY);
         }
     }
 
     /** Wraps the keys so that every write is checked first. */
     public KeyAccess guard(KeyAccess keys) {
-        return revisions.isEmpty() ? keys : new GuardedKeys(keys, this, false);
+        return sampler.isEmpty() ? keys : new GuardedKeys(keys, this, false);
     }
 
     /** Wraps the sender so that requests that may change keys are checked first. */
     public RawRequests guard(RawRequests sender) {
-        return request -> (request.isRead() || KEYLESS.matcher(request.path()).matches()
-                        ? Optional.<Problem>empty()
-                        : check(List.of(), directoriesNamedIn(request)))
-                .<RunResult>map(RunResult.NotAnswered::new)
-                .orElseGet(() -> sender.run(request));
+        return request -> {
+            if (!request.isRead() && !KEYLESS.matcher(request.path()).matches()) {
+                check(List.of(), directoriesNamedIn(request));
+            }
+            return sender.run(request);
+        };
     }
 
     /** A key of a request may begin a range, so its whole directory counts. */
@@ -150,22 +167,19 @@ public final class KubernetesGuard {
     }
 
     /** A write waits for a sample that is in progress. */
-    private Optional<Problem> sampleKeyspace() throws InterruptedException {
+    private void sampleKeyspace() throws EtcdException, InterruptedException {
         sampling.lockInterruptibly();
         boolean isDone = false;
         try {
-            Optional<Problem> failure = Optional.empty();
             if (isSearching() && needsSample.getAndSet(false)) {
-                Result<Outcome> result = sample(Key.ROOT, KEYSPACE);
-                hasSeenAll = result.equals(new Result.Done<>(Outcome.ABSENT));
-                if (result instanceof Result.Failed<Outcome>(Problem problem)) {
-                    failure = Optional.of(problem);
-                } else if (!hasSeenAll) {
-                    failure = sampleEach(USUAL_PREFIXES, ONE_PAGE);
+                hasSeenAll = false;
+                if (sample(Key.ROOT, KEYSPACE) == Outcome.ABSENT) {
+                    hasSeenAll = true;
+                } else {
+                    sampleEach(USUAL_PREFIXES, ONE_PAGE);
                 }
             }
-            isDone = failure.isEmpty();
-            return failure;
+            isDone = true;
         } finally {
             if (!isDone) {
                 needsSample.set(true);
@@ -174,26 +188,25 @@ public final class KubernetesGuard {
         }
     }
 
-    private Optional<Problem> sampleEach(List<Key> directories, ValueSample.Bounds bounds) throws InterruptedException {
+    private void sampleEach(List<Key> directories, ValueSample.Bounds bounds)
+            throws EtcdException, InterruptedException {
         for (Key directory : directories) {
-            if (isSearching() && sample(directory, bounds) instanceof Result.Failed<Outcome>(Problem problem)) {
-                return Optional.of(problem);
+            if (isSearching()) {
+                sample(directory, bounds);
             }
         }
-        return Optional.empty();
     }
 
-    private Result<Outcome> sample(Key directory, ValueSample.Bounds bounds) throws InterruptedException {
-        Result<Outcome> result =
-                revisions.orElseThrow().sample(directory, bounds, KubernetesObject::isStoredByKubernetes);
-        if (result.equals(new Result.Done<>(Outcome.FOUND))) {
+    private Outcome sample(Key directory, ValueSample.Bounds bounds) throws EtcdException, InterruptedException {
+        Outcome result = sampler.orElseThrow().within(bounds).find(directory, KubernetesObject::isStoredByKubernetes);
+        if (result == Outcome.FOUND) {
             change(State.IDLE, State.GUARDING);
         }
         return result;
     }
 
     private boolean isSearching() {
-        return revisions.isPresent() && state() == State.IDLE;
+        return sampler.isPresent() && state() == State.IDLE;
     }
 
     private void change(State from, State to) {

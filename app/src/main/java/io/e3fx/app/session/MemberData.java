@@ -1,13 +1,17 @@
 package io.e3fx.app.session;
 
-import io.e3fx.launcher.client.ClusterClient;
-import io.e3fx.launcher.client.ClusterIdentity;
 import io.e3fx.launcher.client.Endpoint;
+import io.e3fx.launcher.client.EtcdException;
+import io.e3fx.launcher.client.EtcdException.Reason;
 import io.e3fx.launcher.client.FanOut;
+import io.e3fx.launcher.client.KeyAccess;
 import io.e3fx.launcher.client.v3.V3Client;
 import java.util.Comparator;
 import java.util.List;
-import java.util.stream.Stream;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * The keys in one member's own store, which can be read without a quorum. They may lack committed writes, so they are only
@@ -24,32 +28,29 @@ public record MemberData(Endpoint endpoint, long revision, KeyAccess keys) {
     public interface Source {
 
         /** The data of the responding member with the highest revision. Blocks. */
-        Result<MemberData> newest() throws InterruptedException;
+        MemberData newest() throws EtcdException, InterruptedException;
     }
 
-    static Source source(V3Client client, ClusterAccess access, ClusterIdentity cluster) {
-        return () -> {
-            List<Result<MemberData>> results = FanOut.poll(
-                    access.scheduler(), client.endpoints(), endpoint -> read(client.via(endpoint), access, cluster));
-            return results.stream()
-                    .flatMap(
-                            result -> result instanceof Result.Done(MemberData data) ? Stream.of(data) : Stream.empty())
-                    .max(Comparator.comparingLong(MemberData::revision))
-                    .<Result<MemberData>>map(Result.Done::new)
-                    .orElseGet(() -> results.stream()
-                            .filter(result -> result instanceof Result.Failed(Problem.NoQuorum _))
-                            .findFirst()
-                            .orElse(results.getFirst()));
-        };
-    }
-
-    private static Result<MemberData> read(V3Client member, ClusterAccess access, ClusterIdentity cluster)
-            throws InterruptedException {
-        return Result.of(() -> {
-            long revision = Math.max(1, member.newestIndex(access.start()));
-            ClusterClient reader = member.serializableAt(revision);
-            return new MemberData(
-                    member.endpoints().getFirst(), revision, new EtcdKeys(reader, access, cluster, () -> {}));
+    static MemberData newest(V3Client client, ClusterAccess access) throws EtcdException, InterruptedException {
+        List<Endpoint> endpoints = client.endpoints();
+        Map<Endpoint, EtcdException> failures = new ConcurrentHashMap<>();
+        List<Optional<MemberData>> responses = FanOut.poll(access.scheduler(), endpoints, endpoint -> {
+            try {
+                V3Client member = client.via(endpoint);
+                long revision = Math.max(1, member.newestIndex(access.start()));
+                return Optional.of(new MemberData(
+                        endpoint, revision, member.serializableAt(revision).keys(access.start(), () -> {})));
+            } catch (EtcdException failure) {
+                failures.put(endpoint, failure);
+                return Optional.empty();
+            }
         });
+        return responses.stream()
+                .flatMap(Optional::stream)
+                .max(Comparator.comparingLong(MemberData::revision))
+                .orElseThrow(() -> failures.values().stream()
+                        .filter(failure -> failure.is(Reason.NO_QUORUM))
+                        .findFirst()
+                        .orElseGet(() -> Objects.requireNonNull(failures.get(endpoints.getFirst()))));
     }
 }

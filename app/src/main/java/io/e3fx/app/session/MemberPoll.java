@@ -134,12 +134,12 @@ final class MemberPoll implements Runnable {
     }
 
     private ClusterView ask() throws InterruptedException {
-        Optional<Problem> problem = Optional.empty();
+        Optional<EtcdException> problem = Optional.empty();
         try {
             known = client.members().value();
         } catch (EtcdException failure) {
-            problem = Optional.of(Problem.of(failure));
-            if (problem.get().needsLogin()) {
+            problem = Optional.of(failure);
+            if (failure.needsLogin()) {
                 // Nothing can be learned about the members, so they are not shown as down.
                 known = List.of();
                 isDenied = true;
@@ -217,7 +217,7 @@ final class MemberPoll implements Runnable {
         try {
             return poller.withIndexes(address, response, access.start());
         } catch (EtcdException failure) {
-            if (Problem.of(failure).mayNeedLogin()) {
+            if (failure.mayNeedLogin()) {
                 isDenied = true;
             }
             return response;

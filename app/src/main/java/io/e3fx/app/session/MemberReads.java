@@ -2,8 +2,8 @@ package io.e3fx.app.session;
 
 import io.e3fx.launcher.client.ClusterClient;
 import io.e3fx.launcher.client.Endpoint;
-import io.e3fx.launcher.client.ErrorCode;
 import io.e3fx.launcher.client.EtcdException;
+import io.e3fx.launcher.client.EtcdException.Reason;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
 import io.e3fx.launcher.client.RefusedException;
@@ -25,21 +25,21 @@ public interface MemberReads {
     record Replica(Optional<KeyNode> node, long storeRevision) {}
 
     /** Blocks. */
-    Result<Replica> read(Endpoint member, Key key) throws InterruptedException;
+    Replica read(Endpoint member, Key key) throws EtcdException, InterruptedException;
 
     /** Reads through the connections of this client. */
     static MemberReads of(ClusterClient client) {
-        return (member, key) -> Result.of(() -> read(client.via(member), key));
+        return (member, key) -> readFrom(client.via(member), key);
     }
 
-    private static Replica read(ClusterClient member, Key key) throws EtcdException, InterruptedException {
+    private static Replica readFrom(ClusterClient member, Key key) throws EtcdException, InterruptedException {
         try {
             Reply<Optional<KeyNode>> reply = member instanceof V3Client v3
                     ? v3.readSerializable(key)
                     : ((V2Client) member).get(key.bytes().text()).map(Optional::of);
             return new Replica(reply.value(), reply.etcdIndex().orElse(0));
         } catch (RefusedException rejected) {
-            if (rejected.error().is(ErrorCode.KEY_NOT_FOUND)) {
+            if (rejected.is(Reason.NOT_FOUND)) {
                 return new Replica(
                         Optional.empty(), rejected.error().etcdIndex().orElse(0));
             }

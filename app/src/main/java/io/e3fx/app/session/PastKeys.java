@@ -4,9 +4,11 @@ import io.e3fx.launcher.client.Action;
 import io.e3fx.launcher.client.EtcdException;
 import io.e3fx.launcher.client.Event;
 import io.e3fx.launcher.client.Key;
+import io.e3fx.launcher.client.KeyAccess;
 import io.e3fx.launcher.client.KeyHistory;
 import io.e3fx.launcher.client.KeyHistory.Coverage;
 import io.e3fx.launcher.client.KeyNode;
+import io.e3fx.launcher.client.Subtree;
 import io.e3fx.launcher.client.Watch;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -20,7 +22,7 @@ import java.util.Optional;
 public final class PastKeys {
 
     /** Limits a result to the newest changes; a longer list would be impractical to read. */
-    private static final SubtreeReader.Bounds KEPT = new SubtreeReader.Bounds(10_000, 16L << 20);
+    private static final Subtree.Bounds KEPT = new Subtree.Bounds(10_000, 16L << 20);
 
     /** How many deleted keys are listed; each takes about 200 bytes plus its name. */
     public static final int MAX_DELETED_KEYS = 250_000;
@@ -41,22 +43,17 @@ public final class PastKeys {
         }
     }
 
-    /** The result of reading the history. Immutable. */
-    public sealed interface Changes {
-        /**
-         * The changes that were found.
-         *
-         * @param changes newest first
-         * @param coverage the revisions that were searched
-         * @param isCut whether older changes were omitted because of a limit
-         */
-        record Found(List<Event> changes, Coverage coverage, boolean isCut) implements Changes {
-            public Found {
-                changes = List.copyOf(changes);
-            }
+    /**
+     * The changes that were found. Immutable.
+     *
+     * @param changes newest first
+     * @param coverage the revisions that were searched
+     * @param isCut whether older changes were omitted because of a limit
+     */
+    public record Changes(List<Event> changes, Coverage coverage, boolean isCut) {
+        public Changes {
+            changes = List.copyOf(changes);
         }
-
-        record Failed(Problem problem) implements Changes {}
     }
 
     private final KeyAccess keys;
@@ -71,53 +68,40 @@ public final class PastKeys {
      * Returns the versions of a key, newest first, without previous values. The last one is the version at the start of
      * the searched revisions.
      */
-    public Changes versions(Key key, long maxRevisions) throws InterruptedException {
+    public Changes versions(Key key, long maxRevisions) throws EtcdException, InterruptedException {
         Newest<Long> newest = new Newest<>();
-        try {
-            Coverage coverage = history.past(key, Watch.Scope.KEY, maxRevisions, event -> {
-                if (newest.isEmpty()) {
-                    event.prevNode().map(PastKeys::version).ifPresent(first -> newest.add(index(first), first));
-                }
-                newest.add(index(event), new Event(event.action(), event.node(), Optional.empty()));
-            });
+        Coverage coverage = history.past(key, Watch.Scope.KEY, maxRevisions, event -> {
             if (newest.isEmpty()) {
-                // The key has not changed in the searched revisions.
-                switch (keys.read(key)) {
-                    case ReadResult.Found(KeyNode now, long _)
-                    when !now.isDirectory() -> newest.add(now.modRevision(), version(now));
-                    case ReadResult.Failed(Problem problem) -> {
-                        return new Changes.Failed(problem);
-                    }
-                    case ReadResult.Found _, ReadResult.Missing _ -> {}
-                }
+                event.prevNode().map(PastKeys::version).ifPresent(first -> newest.add(index(first), first));
             }
-            return newest.found(coverage);
-        } catch (EtcdException failure) {
-            return new Changes.Failed(Problem.of(failure));
+            newest.add(index(event), new Event(event.action(), event.node(), Optional.empty()));
+        });
+        if (newest.isEmpty()) {
+            // The key has not changed in the searched revisions.
+            keys.read(key)
+                    .node()
+                    .filter(now -> now.value().isPresent())
+                    .ifPresent(now -> newest.add(now.modRevision(), version(now)));
         }
+        return newest.found(coverage);
     }
 
     /** All changes of a key or directory, each with the value before it. */
-    public Changes changes(Watch place, long maxRevisions) throws InterruptedException {
+    public Changes changes(Watch place, long maxRevisions) throws EtcdException, InterruptedException {
         Newest<Map.Entry<Long, Key>> newest = new Newest<>();
-        try {
-            return newest.found(history.past(
-                    place.key(),
-                    place.scope(),
-                    maxRevisions,
-                    event -> newest.add(Map.entry(index(event), event.node().key()), event)));
-        } catch (EtcdException failure) {
-            return new Changes.Failed(Problem.of(failure));
-        }
+        return newest.found(history.past(
+                place.key(),
+                place.scope(),
+                maxRevisions,
+                event -> newest.add(Map.entry(index(event), event.node().key()), event)));
     }
 
     /** The keys at or below a path that do not exist now, grouped by their last deletion. */
-    public Result<Deletions> deleted(Key path, long maxRevisions) throws InterruptedException {
+    public Deletions deleted(Key path, long maxRevisions) throws EtcdException, InterruptedException {
         DeletionCollector collector = new DeletionCollector(MAX_DELETED_KEYS, (long) MAX_DELETED_KEY_MIB << 20);
-        return Result.of(() -> {
-            Coverage coverage = history.past(path, Watch.Scope.SUBTREE, maxRevisions, collector::accept);
-            return new Deletions(collector.deletions(), coverage, collector.isCut());
-        });
+
+        Coverage coverage = history.past(path, Watch.Scope.SUBTREE, maxRevisions, collector::accept);
+        return new Deletions(collector.deletions(), coverage, collector.isCut());
     }
 
     private static Event version(KeyNode node) {
@@ -156,7 +140,7 @@ public final class PastKeys {
         }
 
         Changes found(Coverage coverage) {
-            return new Changes.Found(List.copyOf(changes.values()).reversed(), coverage, isCut);
+            return new Changes(List.copyOf(changes.values()).reversed(), coverage, isCut);
         }
 
         private static long size(Event event) {

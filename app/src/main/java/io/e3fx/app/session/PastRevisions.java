@@ -1,5 +1,8 @@
 package io.e3fx.app.session;
 
+import io.e3fx.launcher.client.EtcdException;
+import io.e3fx.launcher.client.KeyAccess;
+
 /** The keys as they were at earlier revisions. Thread-safe. */
 public interface PastRevisions {
 
@@ -16,10 +19,10 @@ public interface PastRevisions {
     }
 
     /** The cluster's current revision. Blocks. */
-    Result<Long> current() throws InterruptedException;
+    long current() throws EtcdException, InterruptedException;
 
     /** Whether a positive revision can be read. Blocks. */
-    Result<Availability> availability(long revision) throws InterruptedException;
+    Availability availability(long revision) throws EtcdException, InterruptedException;
 
     /**
      * The keys at a positive revision. Reads report lease IDs but no TTLs, and fail if the revision is not available. Writes

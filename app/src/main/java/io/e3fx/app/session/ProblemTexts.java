@@ -1,45 +1,50 @@
 package io.e3fx.app.session;
 
+import io.e3fx.app.session.v2.V2ErrorTexts;
+import io.e3fx.keyspace.task.Messages;
 import io.e3fx.launcher.client.Bytes;
-import io.e3fx.launcher.client.ErrorCode;
 import io.e3fx.launcher.client.EtcdError;
+import io.e3fx.launcher.client.EtcdException;
 import io.e3fx.launcher.client.FailureText;
+import io.e3fx.launcher.client.LostBytes;
+import io.e3fx.launcher.client.RefusedException;
+import io.e3fx.launcher.client.UnexpectedReplyException;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Describes a {@link Problem} to the user and suggests a next step. Immutable. */
-public final class ProblemTexts implements Function<Problem, String> {
-
-    /** Looks up a localized message and fills in its arguments. */
-    public interface Lookup {
-        String get(String name, Object... arguments);
-    }
+/** Describes a failure to the user and suggests a next step. Immutable. */
+public final class ProblemTexts implements Function<EtcdException, String> {
 
     private static final int NOT_FOUND = 404;
     private static final int MISDIRECTED = 421;
 
     private static final Pattern V3_MESSAGE = Pattern.compile("etcdserver: [a-z ]*[a-z]");
 
-    private final Lookup texts;
+    private final Messages texts;
 
-    public ProblemTexts(Lookup texts) {
+    public ProblemTexts(Messages texts) {
         this.texts = texts;
     }
 
     @Override
-    public String apply(Problem problem) {
-        return switch (problem) {
-            case Problem.Refused refused -> refused(refused.error());
-            case Problem.Unreachable(String details) -> unreachable(details);
-            case Problem.NoQuorum _ -> texts.get("problem.noQuorum");
-            case Problem.OtherCluster _ -> texts.get("problem.otherCluster");
-            case Problem.RolledBack _ -> texts.get("problem.rolledBack");
-            case Problem.NotEtcd reply when reply.httpStatus() == NOT_FOUND -> texts.get("problem.v2off");
-            case Problem.NotEtcd reply when reply.httpStatus() == MISDIRECTED -> texts.get("problem.host");
-            case Problem.NotEtcd _ -> texts.get("problem.notetcd");
-            case Problem.Defect(String details) -> texts.get("problem.defect", details);
-            case Problem.Unknown _ -> texts.get("problem.unknown");
+    public String apply(EtcdException failure) {
+        return switch (failure.reason()) {
+            case NOT_FOUND, COMPACTED, PERMISSION_DENIED, LEASE_NOT_FOUND, NO_SPACE, REJECTED, TOO_LARGE ->
+                failure instanceof RefusedException rejected ? explain(rejected.error()) : failure.details();
+            case READ_ONLY -> texts.get("problem.readOnly");
+            case UNREACHABLE -> unreachable(failure.details());
+            case NO_QUORUM -> texts.get("problem.noQuorum");
+            case OTHER_CLUSTER -> texts.get("problem.otherCluster");
+            case ROLLED_BACK -> texts.get("problem.rolledBack");
+            case NOT_ETCD ->
+                switch (failure instanceof UnexpectedReplyException reply ? reply.httpStatus() : 0) {
+                    case NOT_FOUND -> texts.get("problem.v2off");
+                    case MISDIRECTED -> texts.get("problem.host");
+                    default -> texts.get("problem.notetcd");
+                };
+            case INTERNAL -> texts.get("problem.defect", failure.details());
+            case OUTCOME_UNKNOWN -> texts.get("problem.unknown");
         };
     }
 
@@ -67,26 +72,14 @@ public final class ProblemTexts implements Function<Problem, String> {
                 texts.get(NextStep.of(error).text()));
     }
 
-    private String refused(EtcdError error) {
+    private String explain(EtcdError error) {
         String cause = error.cause().orElse("");
-        if (error.errorCode().isEmpty()) {
-            return rejected(error);
+        if (error.is(EtcdException.Reason.NOT_FOUND)) {
+            return texts.get(LostBytes.areIn(Bytes.of(cause)) ? "problem.100.name" : "problem.100", cause);
         }
-        return switch (error.errorCode().getAsInt()) {
-            case ErrorCode.KEY_NOT_FOUND ->
-                texts.get(LostBytes.areIn(Bytes.of(cause)) ? "problem.100.name" : "problem.100", cause);
-            case ErrorCode.COMPARE_FAILED -> texts.get("problem.101");
-            case ErrorCode.NOT_A_FILE -> texts.get("problem.102", cause);
-            case ErrorCode.NOT_A_DIRECTORY -> texts.get("problem.104", cause);
-            case ErrorCode.KEY_EXISTS -> texts.get("problem.105", cause);
-            case ErrorCode.ROOT_READ_ONLY -> texts.get("problem.107");
-            case ErrorCode.DIRECTORY_NOT_EMPTY -> texts.get("problem.108", cause);
-            case ErrorCode.READ_ONLY -> texts.get("problem.readOnly");
-            case ErrorCode.UNAUTHORIZED ->
-                NextStep.of(error) == NextStep.SIGN_IN_AGAIN
-                        ? rejected(error)
-                        : texts.get(error.needsLogin() ? "problem.login" : "problem.110");
-            default -> rejected(error);
-        };
+        if (error.is(EtcdException.Reason.PERMISSION_DENIED) && NextStep.of(error) != NextStep.SIGN_IN_AGAIN) {
+            return texts.get(error.needsLogin() ? "problem.login" : "problem.110");
+        }
+        return V2ErrorTexts.message(error).map(name -> texts.get(name, cause)).orElseGet(() -> rejected(error));
     }
 }

@@ -1,8 +1,9 @@
 package io.e3fx.app.session;
 
-import io.e3fx.launcher.client.ErrorCode;
-import io.e3fx.launcher.client.EtcdError;
+import io.e3fx.launcher.client.EtcdException;
+import io.e3fx.launcher.client.EtcdException.Reason;
 import io.e3fx.launcher.client.KeyNode;
+import io.e3fx.launcher.client.Subtree;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -67,16 +68,15 @@ public record RecentVersions(List<KeyNode> versions, End end) {
         RecentVersions known = this;
         while (known.end == End.PENDING) {
             KeyNode oldest = known.versions.getLast();
-            known = switch (revisions.keysAt(oldest.modRevision() - 1).readAll(List.of(oldest.key()))) {
-                case Result.Done(List<KeyNode> found)
-                when !found.isEmpty() ->
-                    limited(Stream.concat(known.versions.stream(), found.stream())
-                            .toList());
-                case Result.Failed(Problem.Refused(EtcdError error))
-                when error.is(ErrorCode.EVENT_INDEX_CLEARED) -> new RecentVersions(known.versions, End.COMPACTED);
-                case Result.Done<List<KeyNode>> _, Result.Failed<List<KeyNode>> _ ->
-                    new RecentVersions(known.versions, End.FAILED);
-            };
+            try {
+                List<KeyNode> found = revisions.keysAt(oldest.modRevision() - 1).readAll(List.of(oldest.key()));
+                known = found.isEmpty()
+                        ? new RecentVersions(known.versions, End.FAILED)
+                        : limited(Stream.concat(known.versions.stream(), found.stream())
+                                .toList());
+            } catch (EtcdException failure) {
+                return new RecentVersions(known.versions, failure.is(Reason.COMPACTED) ? End.COMPACTED : End.FAILED);
+            }
         }
         return known;
     }

@@ -3,6 +3,7 @@ package io.e3fx.app.session;
 import io.e3fx.app.session.MemberView.Standing;
 import io.e3fx.app.ssh.SshTunnel;
 import io.e3fx.launcher.client.ApiVersion;
+import io.e3fx.launcher.client.ClientException;
 import io.e3fx.launcher.client.ClientLimits;
 import io.e3fx.launcher.client.ClientOptions;
 import io.e3fx.launcher.client.ClusterClient;
@@ -10,13 +11,15 @@ import io.e3fx.launcher.client.ClusterIdentity;
 import io.e3fx.launcher.client.Credentials;
 import io.e3fx.launcher.client.Endpoint;
 import io.e3fx.launcher.client.EtcdException;
+import io.e3fx.launcher.client.EtcdException.Reason;
+import io.e3fx.launcher.client.KeyAccess;
 import io.e3fx.launcher.client.KeyHistory;
 import io.e3fx.launcher.client.Scheduler;
-import io.e3fx.launcher.client.SubtreeListing;
 import io.e3fx.launcher.client.http.RawReply;
 import io.e3fx.launcher.client.http.RawRequest;
 import io.e3fx.launcher.client.v2.V2Client;
 import io.e3fx.launcher.client.v3.V3Client;
+import io.e3fx.launcher.client.v3.ValueSample;
 import io.e3fx.launcher.usage.ClusterScan;
 import java.time.Duration;
 import java.util.List;
@@ -105,7 +108,7 @@ public final class Session implements KeyspaceSession, RawRequests {
                 cluster);
         this.executor = clock.executor("session");
         this.watch = new WatchLoop(client, access.start(), cluster, feed, clock);
-        this.keys = new EtcdKeys(client, access, cluster, watch::restart);
+        this.keys = client instanceof V3Client v3 ? keysOf(v3) : client.keys();
         this.probes =
                 new MemberProbes(access, new RequestLog(LoggedRequest.Origin.POLL, clock, requests), executor, clock);
         Consumer<ClusterView> probing = probes::refresh;
@@ -162,8 +165,8 @@ public final class Session implements KeyspaceSession, RawRequests {
     }
 
     @Override
-    public Result<OptionalLong> revision() throws InterruptedException {
-        return Result.of(() -> access.api() == ApiVersion.V3 ? client.confirm().etcdIndex() : OptionalLong.empty());
+    public OptionalLong revision() throws EtcdException, InterruptedException {
+        return access.api() == ApiVersion.V3 ? client.confirm().etcdIndex() : OptionalLong.empty();
     }
 
     @Override
@@ -182,17 +185,14 @@ public final class Session implements KeyspaceSession, RawRequests {
     }
 
     @Override
-    public RunResult run(RawRequest request) {
+    public Response run(RawRequest request) throws EtcdException {
         long began = access.scheduler().nanoTime();
         try {
             RawReply reply = send(request);
-            return new RunResult.Answered(reply, access.scheduler().since(began));
-        } catch (EtcdException failure) {
-            return new RunResult.NotAnswered(Problem.of(failure));
+            return new Response(reply, access.scheduler().since(began));
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
-            return new RunResult.NotAnswered(
-                    request.isRead() ? new Problem.Unreachable("interrupted") : new Problem.Unknown("interrupted"));
+            throw new ClientException(request.isRead() ? Reason.UNREACHABLE : Reason.OUTCOME_UNKNOWN, "interrupted");
         }
     }
 
@@ -206,6 +206,11 @@ public final class Session implements KeyspaceSession, RawRequests {
         return keys;
     }
 
+    /** Every refresh lists the start directory, and so restarts the watch if the user's permissions have changed. */
+    private KeyAccess keysOf(V3Client reader) {
+        return reader.keys(access.start(), watch::restart);
+    }
+
     @Override
     public Optional<PastKeys> past() {
         return client instanceof KeyHistory history ? Optional.of(new PastKeys(keys, history)) : Optional.empty();
@@ -213,19 +218,17 @@ public final class Session implements KeyspaceSession, RawRequests {
 
     @Override
     public Optional<PastRevisions> pastRevisions() {
-        return client instanceof V3Client v3
-                ? Optional.of(new EtcdRevisions(v3, pinned -> new EtcdKeys(pinned, access, cluster, watch::restart)))
-                : Optional.empty();
+        return client instanceof V3Client v3 ? Optional.of(new EtcdRevisions(v3, this::keysOf)) : Optional.empty();
     }
 
     @Override
     public Optional<MemberData.Source> memberData() {
-        return client instanceof V3Client v3 ? Optional.of(MemberData.source(v3, access, cluster)) : Optional.empty();
+        return client instanceof V3Client v3 ? Optional.of(() -> MemberData.newest(v3, access)) : Optional.empty();
     }
 
     @Override
-    public KeyScan scan() {
-        return new KeyScan(keys, client instanceof SubtreeListing pages ? Optional.of(pages) : Optional.empty());
+    public Optional<KubernetesGuard.Sampler> sampler() {
+        return client instanceof V3Client v3 ? Optional.of(bounds -> new ValueSample(v3, bounds)) : Optional.empty();
     }
 
     @Override

@@ -3,10 +3,10 @@ package io.e3fx.app.session;
 import static io.e3fx.app.session.ClusterMaintenance.endpoint;
 
 import io.e3fx.app.session.ClusterMaintenance.Monitor;
-import io.e3fx.app.session.ClusterMaintenance.Result;
+import io.e3fx.app.session.ClusterMaintenance.Outcome;
 import io.e3fx.files.AtomicFile;
-import io.e3fx.launcher.client.ErrorCode;
 import io.e3fx.launcher.client.EtcdException;
+import io.e3fx.launcher.client.EtcdException.Reason;
 import io.e3fx.launcher.client.Maintenance;
 import io.e3fx.launcher.client.RefusedException;
 import io.e3fx.launcher.client.UnavailableException;
@@ -26,24 +26,26 @@ import java.util.concurrent.atomic.AtomicLong;
 /** The steps of {@link ClusterMaintenance#snapshot}. etcd sends a member's own database, however old it is. */
 record SnapshotDownload(Maintenance maintenance, Path file, Monitor monitor) {
 
-    Result run(MaintenanceMembers members) throws EtcdException, IOException, InterruptedException {
+    Outcome run(MaintenanceMembers members) throws EtcdException, IOException, InterruptedException {
         OptionalLong required = clusterRevision();
         List<MemberView> sources = members.snapshotSources(required.isPresent());
-        Result result = new Result.Unreachable(members.skipped());
+        Outcome result = new Outcome.Unreachable(members.skipped());
         for (MemberView member : sources) {
             if (monitor.isEnded()) {
-                return new Result.Ended();
+                return new Outcome.Ended();
             }
             try {
                 if (required.isPresent()) {
                     maintenance.catchUp(endpoint(member));
                 }
                 result = save(member, required);
-                if (!(result instanceof Result.Outdated)) {
+                if (!(result instanceof Outcome.Outdated)) {
                     return result;
                 }
             } catch (UnavailableException failure) {
-                result = new Result.Failed(Problem.of(failure));
+                if (member.equals(sources.getLast())) {
+                    throw failure;
+                }
             }
         }
         return result;
@@ -54,7 +56,7 @@ record SnapshotDownload(Maintenance maintenance, Path file, Monitor monitor) {
         try {
             return maintenance.revision();
         } catch (EtcdException failure) {
-            if (failure instanceof RefusedException rejected && rejected.error().is(ErrorCode.UNAUTHORIZED)) {
+            if (failure instanceof RefusedException rejected && rejected.is(Reason.PERMISSION_DENIED)) {
                 throw rejected;
             }
             return OptionalLong.empty();
@@ -62,29 +64,29 @@ record SnapshotDownload(Maintenance maintenance, Path file, Monitor monitor) {
     }
 
     /** Replaces the file only with a verified snapshot. */
-    private Result save(MemberView member, OptionalLong required)
+    private Outcome save(MemberView member, OptionalLong required)
             throws EtcdException, IOException, InterruptedException {
         Path unverified = file.resolveSibling("e3fx-" + UUID.randomUUID() + ".part");
         try {
             if (!download(member, unverified)) {
-                return new Result.Ended();
+                return new Outcome.Ended();
             }
             long revision;
             try (SnapshotFile snapshot = SnapshotFile.open(unverified, _ -> {})) {
                 if (!snapshot.hasHash()) {
-                    return new Result.Corrupt(member.name(), "no SHA-256");
+                    return new Outcome.Corrupt(member.name(), "no SHA-256");
                 }
                 revision = snapshot.info().revision();
             }
             if (revision < required.orElse(0)) {
-                return new Result.Outdated(member.name(), revision, required.orElseThrow());
+                return new Outcome.Outdated(member.name(), revision, required.orElseThrow());
             }
             AtomicFile.rename(unverified, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-            return new Result.Saved(file, member.name(), revision, required.isPresent());
+            return new Outcome.Saved(file, member.name(), revision, required.isPresent());
         } catch (SnapshotException corrupt) {
-            return new Result.Corrupt(member.name(), String.valueOf(corrupt.getMessage()));
+            return new Outcome.Corrupt(member.name(), String.valueOf(corrupt.getMessage()));
         } catch (ClosedByInterruptException _) {
-            return new Result.Ended();
+            return new Outcome.Ended();
         } finally {
             Files.deleteIfExists(unverified);
         }

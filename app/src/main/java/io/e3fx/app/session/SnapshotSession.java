@@ -2,8 +2,8 @@ package io.e3fx.app.session;
 
 import com.google.protobuf.ByteString;
 import io.e3fx.launcher.client.ApiVersion;
-import io.e3fx.launcher.client.ClusterClient;
 import io.e3fx.launcher.client.Environment;
+import io.e3fx.launcher.client.KeyAccess;
 import io.e3fx.launcher.client.Scheduler;
 import io.e3fx.launcher.client.v3.V3Client;
 import io.e3fx.snapshot.SnapshotFile;
@@ -50,7 +50,7 @@ public final class SnapshotSession implements KeyspaceSession {
                 .in(new Environment(scheduler, Optional.empty()));
         writeRule = new ConnectionWriteRule(ConnectionWriteRule.State.SNAPSHOT);
         client = Clients.ofSnapshot(index, access.anyCluster().withWriting(writeRule));
-        keys = keysOf(client);
+        keys = client.keys();
     }
 
     /**
@@ -110,23 +110,18 @@ public final class SnapshotSession implements KeyspaceSession {
     }
 
     @Override
-    public KeyScan scan() {
-        return new KeyScan(keys, Optional.of(client));
-    }
-
-    @Override
     public ConnectionWriteRule writeRule() {
         return writeRule;
     }
 
     @Override
-    public Result<OptionalLong> revision() {
-        return new Result.Done<>(OptionalLong.of(summary.revision()));
+    public OptionalLong revision() {
+        return OptionalLong.of(summary.revision());
     }
 
     @Override
     public Optional<PastRevisions> pastRevisions() {
-        return Optional.of(new EtcdRevisions(client, this::keysOf));
+        return Optional.of(new EtcdRevisions(client, V3Client::keys));
     }
 
     @Override
@@ -164,9 +159,5 @@ public final class SnapshotSession implements KeyspaceSession {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-    }
-
-    private KeyAccess keysOf(ClusterClient reader) {
-        return new EtcdKeys(reader, access, access.newIdentity(), () -> {});
     }
 }

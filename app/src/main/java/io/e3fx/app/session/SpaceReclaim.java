@@ -5,8 +5,8 @@ import static io.e3fx.app.session.ClusterMaintenance.endpoint;
 import io.e3fx.app.session.ClusterMaintenance.Defragmented;
 import io.e3fx.app.session.ClusterMaintenance.Monitor;
 import io.e3fx.app.session.ClusterMaintenance.Quotas;
-import io.e3fx.launcher.client.ErrorCode;
 import io.e3fx.launcher.client.EtcdException;
+import io.e3fx.launcher.client.EtcdException.Reason;
 import io.e3fx.launcher.client.Maintenance;
 import io.e3fx.launcher.client.Maintenance.Alarm;
 import io.e3fx.launcher.client.RefusedException;
@@ -18,13 +18,13 @@ import java.util.Set;
 /** The steps of {@link ClusterMaintenance#reclaim}. */
 record SpaceReclaim(Maintenance maintenance, Quotas quotas, Monitor monitor) {
 
-    ClusterMaintenance.Result run(ClusterView cluster, long revision, List<Defragmented> done)
+    ClusterMaintenance.Outcome run(ClusterView cluster, long revision, List<Defragmented> done)
             throws EtcdException, InterruptedException {
         MaintenanceMembers members = new MaintenanceMembers(cluster);
         // Defragmenting blocks a member, which may cost the quorum while another voter is missing.
         List<MemberView> missing = members.missingVoters();
         if (!missing.isEmpty()) {
-            return new ClusterMaintenance.Result.Unreachable(missing);
+            return new ClusterMaintenance.Outcome.Unreachable(missing);
         }
         // Compaction is irreversible, and useless to a user who may not defragment.
         maintenance.requireRoot();
@@ -35,7 +35,7 @@ record SpaceReclaim(Maintenance maintenance, Quotas quotas, Monitor monitor) {
             done.add(defragment(maintenance, voters.get(i)));
         }
         return monitor.isEnded()
-                ? new ClusterMaintenance.Result.Ended()
+                ? new ClusterMaintenance.Outcome.Ended()
                 : disarm(cluster.members().stream()
                         .filter(member -> member.standing().isInTouch())
                         .toList());
@@ -54,20 +54,20 @@ record SpaceReclaim(Maintenance maintenance, Quotas quotas, Monitor monitor) {
         try {
             maintenance.compactPhysically(endpoint(member), revision);
         } catch (RefusedException rejected) {
-            if (!rejected.error().is(ErrorCode.EVENT_INDEX_CLEARED)) {
+            if (!rejected.is(Reason.COMPACTED)) {
                 throw rejected;
             }
         }
     }
 
-    private ClusterMaintenance.Result disarm(List<MemberView> members) throws EtcdException, InterruptedException {
+    private ClusterMaintenance.Outcome disarm(List<MemberView> members) throws EtcdException, InterruptedException {
         Set<Alarm> alarms = new LinkedHashSet<>();
         boolean isQuotaKnown = true;
         for (MemberView member : members) {
             Maintenance.Status status = maintenance.status(endpoint(member));
             OptionalLong quota = quotas.read(member);
             if (quota.isPresent() && status.bytes() >= quota.getAsLong()) {
-                return new ClusterMaintenance.Result.OverQuota(member.name(), status.bytes(), quota.getAsLong());
+                return new ClusterMaintenance.Outcome.OverQuota(member.name(), status.bytes(), quota.getAsLong());
             }
             isQuotaKnown &= quota.isPresent();
             status.alarms().stream()
@@ -78,7 +78,7 @@ record SpaceReclaim(Maintenance maintenance, Quotas quotas, Monitor monitor) {
             maintenance.disarm(alarm);
         }
         return alarms.isEmpty()
-                ? new ClusterMaintenance.Result.Done()
-                : new ClusterMaintenance.Result.Disarmed(isQuotaKnown);
+                ? new ClusterMaintenance.Outcome.Done()
+                : new ClusterMaintenance.Outcome.Disarmed(isQuotaKnown);
     }
 }

@@ -1,15 +1,17 @@
 package io.e3fx.app.session;
 
 import io.e3fx.app.session.MemberView.Standing;
+import io.e3fx.launcher.client.ClientException;
 import io.e3fx.launcher.client.ClusterClient;
 import io.e3fx.launcher.client.ClusterIdentity;
 import io.e3fx.launcher.client.Endpoint;
-import io.e3fx.launcher.client.ErrorCode;
 import io.e3fx.launcher.client.EtcdException;
+import io.e3fx.launcher.client.EtcdException.Reason;
 import io.e3fx.launcher.client.Event;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.RefusedException;
 import io.e3fx.launcher.client.Reply;
+import io.e3fx.launcher.client.RolledBackException;
 import io.e3fx.launcher.client.Scheduler;
 import io.e3fx.launcher.client.WatchStream;
 import java.time.Duration;
@@ -37,7 +39,7 @@ final class WatchLoop implements Runnable, AutoCloseable {
     private final Consumer<? super WatchUpdate> sink;
     private final Scheduler clock;
     private volatile @Nullable WatchStream current;
-    private volatile Optional<Problem> reasonToLeave = Optional.empty();
+    private volatile Optional<EtcdException> reasonToLeave = Optional.empty();
     private volatile boolean isLeaderless;
     private volatile boolean isSuspended;
     private volatile boolean closed;
@@ -69,24 +71,24 @@ final class WatchLoop implements Runnable, AutoCloseable {
     @Override
     public void run() {
         Duration pause = FIRST_PAUSE;
-        Optional<Class<?>> told = Optional.empty();
+        Optional<Reason> told = Optional.empty();
         try {
             while (!closed) {
                 wasOpen = false;
-                Problem problem = watchOnce();
+                EtcdException problem = watchOnce();
                 restarts.drainPermits();
                 if (closed) {
                     return;
                 }
-                wasDown |= !wasOpen && problem instanceof Problem.Unreachable;
+                wasDown |= !wasOpen && problem.is(Reason.UNREACHABLE);
                 isSuspended = problem.mayNeedLogin();
                 pause = wasOpen ? FIRST_PAUSE : longer(pause);
-                Optional<Class<?>> kind = Optional.of(problem.getClass());
+                Optional<Reason> kind = Optional.of(problem.reason());
                 if (wasOpen || isSuspended || !told.equals(kind)) {
                     sink.accept(new WatchUpdate.Stale(problem, clock.instant()));
                     told = kind.filter(_ -> !isSuspended);
                 }
-                if (problem instanceof Problem.RolledBack) {
+                if (problem.is(Reason.ROLLED_BACK)) {
                     return;
                 }
                 if (isSuspended) {
@@ -135,8 +137,8 @@ final class WatchLoop implements Runnable, AutoCloseable {
         Standing standing = standings.getOrDefault(endpoint, Standing.FOLLOWER);
         if (!standing.isInTouch()) {
             String details = endpoint + ": " + standing;
-            reasonToLeave = Optional.of(
-                    standing == Standing.LEADERLESS ? new Problem.NoQuorum(details) : new Problem.Unreachable(details));
+            reasonToLeave = Optional.of(new ClientException(
+                    standing == Standing.LEADERLESS ? Reason.NO_QUORUM : Reason.UNREACHABLE, details));
             stream.close();
         }
     }
@@ -171,19 +173,18 @@ final class WatchLoop implements Runnable, AutoCloseable {
         restart();
     }
 
-    private Problem watchOnce() throws InterruptedException {
+    private EtcdException watchOnce() throws InterruptedException {
         try {
             return watch(client.confirm());
-        } catch (EtcdException failure) {
-            Problem problem = Problem.of(failure);
-            if (problem instanceof Problem.OtherCluster) {
+        } catch (EtcdException problem) {
+            if (problem.is(Reason.OTHER_CLUSTER)) {
                 return cluster.retireIfRolledBack()
-                        .<Problem>map(Problem.RolledBack::new)
+                        .<EtcdException>map(RolledBackException::new)
                         .orElse(problem);
             }
             // Without a quorum, etcd may let a linearizable read time out instead of rejecting it.
-            return isLeaderless && problem instanceof Problem.Unreachable
-                    ? new Problem.NoQuorum(problem.details())
+            return isLeaderless && problem.is(Reason.UNREACHABLE)
+                    ? new ClientException(Reason.NO_QUORUM, problem.details())
                     : problem;
         } finally {
             current = null;
@@ -191,13 +192,13 @@ final class WatchLoop implements Runnable, AutoCloseable {
     }
 
     /** Resumes where the last watch ended; if that is not possible, starts now with a reload. */
-    private Problem watch(Reply<?> confirmed) throws EtcdException, InterruptedException {
+    private EtcdException watch(Reply<?> confirmed) throws EtcdException, InterruptedException {
         ClusterClient member = client.via(confirmed.endpoint());
         long newestIndex = confirmed.etcdIndex().orElse(0);
         try {
             return read(member.follow(directory, nextIndex), newestIndex);
         } catch (RefusedException refused) {
-            if (nextIndex == 0 || !refused.error().is(ErrorCode.EVENT_INDEX_CLEARED)) {
+            if (nextIndex == 0 || !refused.is(Reason.COMPACTED)) {
                 throw refused;
             }
             nextIndex = 0;
@@ -205,7 +206,7 @@ final class WatchLoop implements Runnable, AutoCloseable {
         }
     }
 
-    private Problem read(WatchStream opened, long newestIndex) throws EtcdException, InterruptedException {
+    private EtcdException read(WatchStream opened, long newestIndex) throws EtcdException, InterruptedException {
         try (WatchStream stream = opened) {
             reasonToLeave = Optional.empty();
             current = stream;
@@ -229,7 +230,8 @@ final class WatchLoop implements Runnable, AutoCloseable {
                     setCaughtUp(null);
                 }
             }
-            return reasonToLeave.orElseGet(() -> new Problem.Unreachable(endpoint + ": the watch was closed"));
+            return reasonToLeave.orElseGet(
+                    () -> new ClientException(Reason.UNREACHABLE, endpoint + ": the watch was closed"));
         }
     }
 

@@ -1,6 +1,7 @@
 package io.e3fx.app.session;
 
 import io.e3fx.launcher.client.Endpoint;
+import io.e3fx.launcher.client.EtcdException;
 import io.e3fx.launcher.client.Event;
 import java.time.Instant;
 
@@ -23,6 +24,6 @@ public sealed interface WatchUpdate {
     /** All changes up to this index were delivered, and later ones arrive as they happen. */
     record Live(Endpoint endpoint, long etcdIndex) implements WatchUpdate {}
 
-    /** The watch has ended. It is retried, unless the problem is a rollback or {@link Problem#mayNeedLogin}. */
-    record Stale(Problem problem, Instant since) implements WatchUpdate {}
+    /** The watch has ended. It is retried, unless the problem is a rollback or {@link EtcdException#mayNeedLogin}. */
+    record Stale(EtcdException problem, Instant since) implements WatchUpdate {}
 }

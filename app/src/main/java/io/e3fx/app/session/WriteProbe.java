@@ -1,6 +1,7 @@
 package io.e3fx.app.session;
 
 import io.e3fx.launcher.client.Endpoint;
+import io.e3fx.launcher.client.EtcdException;
 import java.time.Duration;
 import java.util.List;
 
@@ -16,5 +17,5 @@ public interface WriteProbe {
      *
      * @return how long the write took
      */
-    Result<Duration> send(Endpoint member) throws InterruptedException;
+    Duration send(Endpoint member) throws EtcdException, InterruptedException;
 }

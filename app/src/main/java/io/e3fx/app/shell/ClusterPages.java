@@ -8,10 +8,10 @@ import io.e3fx.app.page.PageContext;
 import io.e3fx.app.session.ClusterAccess;
 import io.e3fx.app.session.KeyCounts;
 import io.e3fx.app.session.Keyspaces;
-import io.e3fx.app.session.Problem;
 import io.e3fx.app.session.SnapshotSession;
 import io.e3fx.app.timeline.TimelineViewModel;
 import io.e3fx.launcher.client.ApiVersion;
+import io.e3fx.launcher.client.UnexpectedReplyException;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -166,7 +166,7 @@ final class ClusterPages extends BorderPane implements AutoCloseable {
     private void leaveDisabledV2() {
         ConnectionStatus status = shown().cluster().statusProperty().get();
         boolean isDisabled = status.endpoint().isEmpty()
-                && status.problem().orElse(null) instanceof Problem.NotEtcd notEtcd
+                && status.problem().orElse(null) instanceof UnexpectedReplyException notEtcd
                 && notEtcd.httpStatus() == NOT_FOUND;
         if (!isClosed && isDisabled && pages.keySet().equals(Set.of(ApiVersion.V2))) {
             renew(access().with(ApiVersion.V3));

@@ -1,7 +1,6 @@
 package io.e3fx.app.shell;
 
 import io.e3fx.app.changes.ChangesViewModel;
-import io.e3fx.app.changes.JournaledKeys;
 import io.e3fx.app.changes.TasksViewModel;
 import io.e3fx.app.editor.EditorViewModel;
 import io.e3fx.app.experiments.ExperimentsViewModel;
@@ -31,6 +30,7 @@ import io.e3fx.app.session.WatchUpdate;
 import io.e3fx.app.tabs.KeyTabsViewModel;
 import io.e3fx.app.tabs.TabsSync;
 import io.e3fx.app.timeline.TimelineViewModel;
+import io.e3fx.keyspace.undo.JournaledKeys;
 import io.e3fx.launcher.client.Endpoint;
 import io.e3fx.launcher.client.Event;
 import io.e3fx.launcher.client.Key;
@@ -90,8 +90,7 @@ public final class ClusterViewModel implements ShownCluster, AutoCloseable {
         FxBatch<LoggedRequest> sent = new FxBatch<>(mailbox, requests::accept);
         session = opener.open(updates::add, views::add, sent::add);
         background = context.background();
-        guard = new KubernetesGuard(
-                session.keys().revisions().filter(_ -> !session.isSnapshot()), () -> mailbox.post(this::showGuard));
+        guard = new KubernetesGuard(session.sampler(), () -> mailbox.post(this::showGuard));
 
         health = new HealthViewModel(session, context.texts(), context.clock());
         Runnable checkHealth = () -> health.accept(members.clusterProperty().get(), status.get());
@@ -270,7 +269,13 @@ public final class ClusterViewModel implements ShownCluster, AutoCloseable {
             } else if (update instanceof WatchUpdate.Reload) {
                 guard.forgetSample();
                 // After a failure, the next write takes the sample.
-                background.run(() -> guard.check(List.of(), List.of()), _ -> {});
+                var _ = background.request(
+                        () -> {
+                            guard.check(List.of(), List.of());
+                            return true;
+                        },
+                        _ -> {},
+                        _ -> {});
             }
         }
         status.set(watch.with(keys.freshnessProperty().get()));

@@ -1,7 +1,7 @@
 package io.e3fx.app.shell;
 
-import io.e3fx.app.terminal.KeyRequests;
 import io.e3fx.app.terminal.RequestText;
+import io.e3fx.app.v2.KeyRequests;
 import io.e3fx.launcher.client.ApiVersion;
 import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.Endpoint;
@@ -42,7 +42,7 @@ final class FirstSteps {
 
     private static List<String> v2(RequestText member) {
         return List.of(
-                member.curl(KeyRequests.of(new Write.Set(Key.of("/" + KEY), Bytes.of("world"), Ttl.NONE))),
+                member.curl(KeyRequests.of(Write.put(Key.of("/" + KEY), Bytes.of("world"), Ttl.NONE))),
                 member.curl(KeyRequests.read(Key.of("/" + KEY))));
     }
 }

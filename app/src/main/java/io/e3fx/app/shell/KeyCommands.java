@@ -1,6 +1,5 @@
 package io.e3fx.app.shell;
 
-import io.e3fx.app.changes.JournaledKeys;
 import io.e3fx.app.editor.EditorActions;
 import io.e3fx.app.history.HistoryCommands;
 import io.e3fx.app.keys.DirectoryView;
@@ -16,11 +15,12 @@ import io.e3fx.app.page.ShownCluster;
 import io.e3fx.app.page.WritePermissions;
 import io.e3fx.app.search.GoToDialog;
 import io.e3fx.app.session.ClusterAccess;
-import io.e3fx.app.session.KeyAccess;
-import io.e3fx.app.session.ReadResult;
 import io.e3fx.app.session.Trait;
+import io.e3fx.keyspace.undo.JournaledKeys;
 import io.e3fx.launcher.client.Bytes;
+import io.e3fx.launcher.client.EtcdException;
 import io.e3fx.launcher.client.Key;
+import io.e3fx.launcher.client.KeyAccess;
 import io.e3fx.launcher.client.KeyNode;
 import java.util.List;
 import java.util.Optional;
@@ -156,16 +156,28 @@ final class KeyCommands implements EditorActions, DirectoryView.Actions {
                         : Stream.of(literal, parsed, other))
                 .distinct()
                 .toList();
-        page.context().background().run(() -> existing(candidates).orElse(parsed), this::open);
+        var _ = page.context()
+                .background()
+                .runInterruptibly(() -> existing(candidates).orElse(parsed), this::open);
     }
 
-    private Optional<Key> existing(List<Key> candidates) {
-        return candidates.size() == 1
-                ? Optional.empty()
-                : candidates.stream()
-                        .filter(key -> access.read(key) instanceof ReadResult.Found(KeyNode node, var _)
-                                && node.key().equals(key))
-                        .findFirst();
+    private Optional<Key> existing(List<Key> candidates) throws InterruptedException {
+        if (candidates.size() == 1) {
+            return Optional.empty();
+        }
+        for (Key key : candidates) {
+            try {
+                if (access.read(key)
+                        .node()
+                        .filter(node -> node.key().equals(key))
+                        .isPresent()) {
+                    return Optional.of(key);
+                }
+            } catch (EtcdException _) {
+                // The user may be allowed to read only another spelling.
+            }
+        }
+        return Optional.empty();
     }
 
     private void create(NewNodeDialog.Kind kind, Key directory) {

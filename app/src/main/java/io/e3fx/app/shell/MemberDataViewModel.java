@@ -4,10 +4,9 @@ import io.e3fx.app.fx.Background;
 import io.e3fx.app.fx.Latest;
 import io.e3fx.app.page.ConnectionStatus;
 import io.e3fx.app.page.ShownCluster;
-import io.e3fx.app.session.KeyAccess;
 import io.e3fx.app.session.MemberData;
-import io.e3fx.app.session.Problem;
-import io.e3fx.app.session.Result;
+import io.e3fx.launcher.client.EtcdException;
+import io.e3fx.launcher.client.KeyAccess;
 import java.util.Optional;
 import java.util.function.Consumer;
 import javafx.beans.property.ReadOnlyObjectProperty;
@@ -22,10 +21,10 @@ final class MemberDataViewModel {
 
     private final ShownCluster cluster;
     private final Latest reads;
-    private final Consumer<Problem> failed;
+    private final Consumer<EtcdException> failed;
     private final ReadOnlyObjectWrapper<Optional<MemberData>> shown = new ReadOnlyObjectWrapper<>(Optional.empty());
 
-    MemberDataViewModel(ShownCluster cluster, Background background, Consumer<Problem> failed) {
+    MemberDataViewModel(ShownCluster cluster, Background background, Consumer<EtcdException> failed) {
         this.cluster = cluster;
         this.reads = new Latest(background);
         this.failed = failed;
@@ -46,15 +45,13 @@ final class MemberDataViewModel {
     void show() {
         cluster.session()
                 .memberData()
-                .ifPresent(source -> reads.run(source::newest, result -> {
-                    switch (result) {
-                        case Result.Done(MemberData data) -> {
+                .ifPresent(source -> reads.request(
+                        source::newest,
+                        data -> {
                             shown.set(Optional.of(data));
                             readFrom(data.keys());
-                        }
-                        case Result.Failed(Problem problem) -> failed.accept(problem);
-                    }
-                }));
+                        },
+                        failed));
     }
 
     /**

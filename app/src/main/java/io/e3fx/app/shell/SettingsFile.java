@@ -1,8 +1,8 @@
 package io.e3fx.app.shell;
 
-import io.e3fx.app.files.UnfitFileException;
-import io.e3fx.app.files.UserFiles;
 import io.e3fx.files.AtomicFile;
+import io.e3fx.keyspace.formats.UnfitFileException;
+import io.e3fx.keyspace.formats.UserFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -8,9 +8,9 @@ import io.e3fx.app.members.MemberActions;
 import io.e3fx.app.page.ConnectionStatus;
 import io.e3fx.app.page.PageContext;
 import io.e3fx.app.session.MemberData;
-import io.e3fx.app.session.Problem;
 import io.e3fx.app.ssh.SshTunnel;
 import io.e3fx.icons.Icon;
+import io.e3fx.launcher.client.EtcdException;
 import io.e3fx.text.Durations;
 import java.time.Duration;
 import java.time.Instant;
@@ -86,7 +86,7 @@ final class StaleBanner {
             banner.hide();
             return;
         }
-        Optional<Problem> problem = now.problem();
+        Optional<EtcdException> problem = now.problem();
         boolean isOther = now.isOfOtherCluster();
         String sentence = tunnel.flatMap(SshTunnel::failure)
                 .map(failure -> failure.describe(context.texts()::get))
@@ -94,7 +94,7 @@ final class StaleBanner {
                 .orElse("");
         if (members.standsStill()) {
             say("stale.stopped", isOther ? sentence : "", start);
-        } else if (problem.filter(Problem::needsLogin).isPresent()) {
+        } else if (problem.filter(EtcdException::needsLogin).isPresent()) {
             say("stale.login", sentence, signIn);
         } else if (now.needsLogin()) {
             Texts texts = context.texts();

@@ -26,10 +26,10 @@ import io.e3fx.app.page.ToolPanes;
 import io.e3fx.app.page.WritePermissions;
 import io.e3fx.app.session.KeyCounts;
 import io.e3fx.app.session.MemberData;
-import io.e3fx.app.session.Problem;
 import io.e3fx.app.session.SnapshotSummary;
 import io.e3fx.app.snapshot.SnapshotStrip;
 import io.e3fx.app.tabs.TabCommands;
+import io.e3fx.launcher.client.EtcdException.Reason;
 import io.e3fx.launcher.client.Key;
 import java.util.HashSet;
 import java.util.List;
@@ -110,7 +110,7 @@ public final class Workspace extends BorderPane implements AutoCloseable {
                 cluster,
                 context.background(),
                 problem -> host.warn(
-                        problem instanceof Problem.NoQuorum
+                        problem.is(Reason.NO_QUORUM)
                                 ? texts.get("stale.memberData.needsLogin")
                                 : context.sentences().apply(problem)));
         stale = new StaleBanner(

@@ -1,11 +1,9 @@
 package io.e3fx.app.storage;
 
 import io.e3fx.app.fx.Texts;
-import io.e3fx.app.session.Problem;
 import io.e3fx.app.session.ProblemTexts;
 import io.e3fx.launcher.client.Bytes;
-import io.e3fx.launcher.client.ErrorCode;
-import io.e3fx.launcher.client.EtcdError;
+import io.e3fx.launcher.client.EtcdException;
 import io.e3fx.launcher.usage.Space;
 import io.e3fx.launcher.usage.Usage;
 import io.e3fx.launcher.usage.UsageNode;
@@ -67,9 +65,7 @@ record StorageTexts(Texts texts, ProblemTexts problems) {
         return kind.name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
-    String failure(Problem problem) {
-        return problem instanceof Problem.Refused(EtcdError error) && error.is(ErrorCode.EVENT_INDEX_CLEARED)
-                ? get("compacted")
-                : get("failed", problems.apply(problem));
+    String failure(EtcdException problem) {
+        return problem.is(EtcdException.Reason.COMPACTED) ? get("compacted") : get("failed", problems.apply(problem));
     }
 }

@@ -1,8 +1,6 @@
 package io.e3fx.app.storage;
 
 import io.e3fx.app.fx.Background;
-import io.e3fx.app.session.Problem;
-import io.e3fx.app.session.Result;
 import io.e3fx.launcher.client.EtcdException;
 import io.e3fx.launcher.usage.ClusterScan;
 import io.e3fx.launcher.usage.Usage;
@@ -24,7 +22,7 @@ final class StorageViewModel {
 
         record Scanning(long keys, long knownKeys) implements State {}
 
-        record Failed(Problem problem) implements State {}
+        record Failed(EtcdException problem) implements State {}
     }
 
     private final Source source;
@@ -59,7 +57,8 @@ final class StorageViewModel {
                         state.set(new State.Scanning(keys, knownKeys));
                     }
                 });
-        running = background.runInterruptibly(() -> Result.of(() -> source.read(progress)), this::finish);
+        running = background.request(
+                () -> source.read(progress), this::finish, failure -> state.set(new State.Failed(failure)));
     }
 
     void cancel() {
@@ -68,13 +67,8 @@ final class StorageViewModel {
         state.set(new State.Idle());
     }
 
-    private void finish(Result<Usage> result) {
-        switch (result) {
-            case Result.Done<Usage>(Usage measured) -> {
-                usage.set(Optional.of(measured));
-                state.set(new State.Idle());
-            }
-            case Result.Failed<Usage>(Problem problem) -> state.set(new State.Failed(problem));
-        }
+    private void finish(Usage measured) {
+        usage.set(Optional.of(measured));
+        state.set(new State.Idle());
     }
 }

@@ -1,9 +1,9 @@
 package io.e3fx.app.tabs;
 
 import io.e3fx.app.fx.Background;
-import io.e3fx.app.session.KeyAccess;
-import io.e3fx.app.session.ReadResult;
+import io.e3fx.launcher.client.EtcdException;
 import io.e3fx.launcher.client.Key;
+import io.e3fx.launcher.client.KeyAccess;
 import io.e3fx.launcher.client.KeyNode;
 import io.e3fx.launcher.client.Listing;
 import java.util.HashSet;
@@ -38,7 +38,7 @@ public final class RestoredTabs {
 
     /** Opens the saved tabs, then reports each change to {@code remember}. */
     public void open(OpenTabs before, Consumer<OpenTabs> remember) {
-        background.run(() -> gone(before), gone -> {
+        var _ = background.runInterruptibly(() -> gone(before), gone -> {
             if (isOver) {
                 return;
             }
@@ -54,7 +54,7 @@ public final class RestoredTabs {
     }
 
     /** Returns the paths that the cluster reports as missing. A path that cannot be read may still exist. */
-    private Set<Key> gone(OpenTabs before) {
+    private Set<Key> gone(OpenTabs before) throws InterruptedException {
         Set<Key> gone = new HashSet<>();
         for (Key path : before.paths()) {
             if (isGone(path)) {
@@ -64,10 +64,10 @@ public final class RestoredTabs {
         return gone;
     }
 
-    private boolean isGone(Key path) {
+    private boolean isGone(Key path) throws InterruptedException {
         try {
-            return access.list(path, new Glance()) instanceof ReadResult.Missing;
-        } catch (Seen _) {
+            return access.list(path, new Glance()).node().isEmpty();
+        } catch (Seen | EtcdException _) {
             return false;
         }
     }

@@ -1,9 +1,10 @@
 package io.e3fx.app.terminal;
 
 import io.e3fx.app.session.ClusterAccess;
+import io.e3fx.app.v2.KeyRequests;
 import io.e3fx.launcher.client.ApiVersion;
 import io.e3fx.launcher.client.Bytes;
-import io.e3fx.launcher.client.Condition;
+import io.e3fx.launcher.client.Guard;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
 import io.e3fx.launcher.client.Ttl;
@@ -49,11 +50,8 @@ public record ApiRequests(ApiVersion api) {
         return switch (api) {
             case V2 -> Optional.of(KeyRequests.save(node, value));
             case V3 ->
-                KeyCalls.of(new Write.Swap(
-                        node.key(),
-                        value,
-                        new Ttl.Unchanged(Optional.empty()),
-                        Condition.prevIndex(node.modRevision())));
+                KeyCalls.of(new Write.Put(
+                        node.key(), value, new Ttl.Unchanged(Optional.empty()), Guard.modRevision(node.modRevision())));
         };
     }
 

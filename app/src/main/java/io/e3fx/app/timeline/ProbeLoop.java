@@ -1,10 +1,10 @@
 package io.e3fx.app.timeline;
 
 import io.e3fx.app.session.Polling;
-import io.e3fx.app.session.Problem;
-import io.e3fx.app.session.Result;
 import io.e3fx.app.session.WriteProbe;
 import io.e3fx.launcher.client.Endpoint;
+import io.e3fx.launcher.client.EtcdException;
+import io.e3fx.launcher.client.RefusedException;
 import io.e3fx.launcher.client.Scheduler;
 import java.time.Duration;
 import java.time.Instant;
@@ -31,7 +31,7 @@ final class ProbeLoop implements AutoCloseable {
     private final ProbeSchedule schedule = new ProbeSchedule();
     private final List<ProbeEvent> buffer = new ArrayList<>();
     private final ExecutorService threads;
-    private Optional<Problem> rejection = Optional.empty();
+    private Optional<EtcdException> rejection = Optional.empty();
     private int inFlight;
     private int turn;
 
@@ -62,7 +62,7 @@ final class ProbeLoop implements AutoCloseable {
         return events;
     }
 
-    synchronized Optional<Problem> rejection() {
+    synchronized Optional<EtcdException> rejection() {
         return rejection;
     }
 
@@ -103,23 +103,27 @@ final class ProbeLoop implements AutoCloseable {
         inFlight++;
         threads.execute(() -> {
             try {
-                completed(Polling.read(() -> probe.send(member)));
+                acknowledged(Polling.read(() -> probe.send(member)));
+            } catch (EtcdException failure) {
+                failed(failure);
             } catch (InterruptedException _) {
                 Thread.currentThread().interrupt();
             }
         });
     }
 
-    private synchronized void completed(Result<Duration> result) {
+    private synchronized void acknowledged(Duration latency) {
         inFlight--;
-        if (threads.isShutdown()) {
-            return;
-        }
-        if (result instanceof Result.Done<Duration>(Duration latency)) {
+        if (!threads.isShutdown()) {
             schedule.acknowledged();
             add(new ProbeEvent.Acknowledged(clock.instant(), latency));
-        } else if (result instanceof Result.Failed<Duration>(Problem.Refused refused)) {
-            rejection = Optional.of(refused);
+        }
+    }
+
+    private synchronized void failed(EtcdException failure) {
+        inFlight--;
+        if (!threads.isShutdown() && failure instanceof RefusedException) {
+            rejection = Optional.of(failure);
             close();
         }
     }

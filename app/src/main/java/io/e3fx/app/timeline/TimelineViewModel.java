@@ -2,7 +2,7 @@ package io.e3fx.app.timeline;
 
 import io.e3fx.app.members.MembersViewModel;
 import io.e3fx.app.session.KeyspaceSession;
-import io.e3fx.app.session.Problem;
+import io.e3fx.launcher.client.EtcdException;
 import io.e3fx.launcher.client.Scheduler;
 import java.time.Instant;
 import java.util.Optional;
@@ -23,7 +23,7 @@ public final class TimelineViewModel implements AutoCloseable {
     private final History history = new History();
     private final BooleanProperty probing = new SimpleBooleanProperty();
     private final ObjectProperty<Instant> updated;
-    private final ObjectProperty<Optional<Problem>> rejection = new SimpleObjectProperty<>(Optional.empty());
+    private final ObjectProperty<Optional<EtcdException>> rejection = new SimpleObjectProperty<>(Optional.empty());
     private Optional<KeyspaceSession> session = Optional.empty();
     private Optional<ProbeLoop> loop = Optional.empty();
     private Subscription polls = Subscription.EMPTY;
@@ -77,7 +77,7 @@ public final class TimelineViewModel implements AutoCloseable {
     }
 
     /** Why the write probe has stopped. */
-    ObservableValue<Optional<Problem>> rejectionProperty() {
+    ObservableValue<Optional<EtcdException>> rejectionProperty() {
         return rejection;
     }
 

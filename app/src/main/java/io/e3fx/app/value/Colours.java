@@ -1,9 +1,9 @@
 package io.e3fx.app.value;
 
-import io.e3fx.app.formats.Format;
-import io.e3fx.app.formats.Formats;
-import io.e3fx.app.formats.Token;
 import io.e3fx.app.text.Spans;
+import io.e3fx.keyspace.syntax.Format;
+import io.e3fx.keyspace.syntax.Formats;
+import io.e3fx.keyspace.syntax.Token;
 import java.util.List;
 import java.util.Locale;
 

@@ -2,15 +2,15 @@ package io.e3fx.app.value;
 
 import io.e3fx.app.formats.Base64Content;
 import io.e3fx.app.formats.ByteKind;
-import io.e3fx.app.formats.Format;
-import io.e3fx.app.formats.Formats;
 import io.e3fx.app.formats.Gzip;
 import io.e3fx.app.formats.HexDump;
-import io.e3fx.app.formats.Reformatted;
 import io.e3fx.app.kubernetes.Disclosure;
 import io.e3fx.app.kubernetes.KubernetesObject;
 import io.e3fx.app.kubernetes.Protobuf;
 import io.e3fx.app.text.Spans;
+import io.e3fx.keyspace.syntax.Format;
+import io.e3fx.keyspace.syntax.Formats;
+import io.e3fx.keyspace.syntax.Reformatted;
 import io.e3fx.launcher.client.Bytes;
 import java.nio.charset.Charset;
 import java.util.Optional;

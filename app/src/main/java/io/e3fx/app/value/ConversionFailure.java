@@ -1,6 +1,6 @@
 package io.e3fx.app.value;
 
-import io.e3fx.app.formats.FormatCheck;
+import io.e3fx.keyspace.syntax.FormatCheck;
 import java.nio.charset.Charset;
 
 /** The reason why a value could not be converted or reformatted. Immutable. */

@@ -2,14 +2,14 @@ package io.e3fx.app.value;
 
 import atlantafx.base.theme.Styles;
 import io.e3fx.app.formats.ByteKind;
-import io.e3fx.app.formats.Format;
-import io.e3fx.app.formats.FormatCheck;
-import io.e3fx.app.formats.Formats;
 import io.e3fx.app.fx.Nodes;
 import io.e3fx.app.fx.Subscriptions;
 import io.e3fx.app.fx.Texts;
 import io.e3fx.icons.Icon;
 import io.e3fx.icons.IconView;
+import io.e3fx.keyspace.syntax.Format;
+import io.e3fx.keyspace.syntax.FormatCheck;
+import io.e3fx.keyspace.syntax.Formats;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

@@ -2,7 +2,6 @@ package io.e3fx.app.value;
 
 import atlantafx.base.theme.Styles;
 import io.e3fx.app.formats.ByteKind;
-import io.e3fx.app.formats.FormatCheck;
 import io.e3fx.app.fx.Nodes;
 import io.e3fx.app.fx.Subscriptions;
 import io.e3fx.app.fx.Texts;
@@ -10,6 +9,7 @@ import io.e3fx.app.kubernetes.EncryptedValue;
 import io.e3fx.app.text.DisclosureBoxes;
 import io.e3fx.icons.Icon;
 import io.e3fx.icons.IconView;
+import io.e3fx.keyspace.syntax.FormatCheck;
 import io.e3fx.launcher.client.Bytes;
 import java.util.List;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package io.e3fx.app.value;
 
-import io.e3fx.app.formats.Format;
+import io.e3fx.keyspace.syntax.Format;
 import io.e3fx.launcher.client.Key;
 import java.util.LinkedHashMap;
 import java.util.Map;

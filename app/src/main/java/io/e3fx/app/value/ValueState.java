@@ -1,8 +1,8 @@
 package io.e3fx.app.value;
 
 import io.e3fx.app.formats.ByteKind;
-import io.e3fx.app.formats.Format;
-import io.e3fx.app.formats.FormatCheck;
+import io.e3fx.keyspace.syntax.Format;
+import io.e3fx.keyspace.syntax.FormatCheck;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;

@@ -108,7 +108,10 @@ class AccountsViewTest {
         expect(robot, "#accounts-users", "bob");
         robot.clickOn("bob");
         List<Optional<?>> ends = new ArrayList<>();
-        robot.interact(() -> model.apply(List.of(new AccountChange.GrantRole("bob", "root")), ends::add));
+        robot.interact(() -> model.apply(
+                List.of(new AccountChange.GrantRole("bob", "root")),
+                () -> ends.add(Optional.empty()),
+                failure -> ends.add(Optional.of(failure))));
         expect(robot, "#accounts-users", "editors, root");
         assertThat(ends).containsExactly(Optional.empty());
         assertThat(robot.lookup("#accounts-SET_ROLES").query().isDisabled()).isFalse();

@@ -1,6 +1,7 @@
 package io.e3fx.app.accounts;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.e3fx.app.OneMember;
@@ -9,7 +10,6 @@ import io.e3fx.app.SharedMembers.Kind;
 import io.e3fx.app.session.ClusterAccess;
 import io.e3fx.app.session.ClusterAccounts;
 import io.e3fx.app.session.LoggedRequest;
-import io.e3fx.app.session.Result;
 import io.e3fx.app.session.Session;
 import io.e3fx.app.terminal.RequestText;
 import io.e3fx.app.terminal.RequestText.Program;
@@ -23,6 +23,7 @@ import io.e3fx.launcher.client.Endpoint;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.Permission;
 import io.e3fx.launcher.client.Permission.Keys;
+import io.e3fx.launcher.client.RefusedException;
 import io.e3fx.launcher.client.Role;
 import io.e3fx.launcher.client.User;
 import java.nio.file.Path;
@@ -82,9 +83,8 @@ class ClusterAccountsIT {
     private ClusterAccounts start(Kind kind, ApiVersion api) throws Exception {
         endpoints = members.endpoints(kind);
         ClusterAccounts accounts = accounts(access(api));
-        if (read(accounts).role("editors").isPresent()) {
-            assertThat(accounts.apply(List.of(new AccountChange.RemoveRole("editors"))))
-                    .isEmpty();
+        if (accounts.read().role("editors").isPresent()) {
+            accounts.apply(List.of(new AccountChange.RemoveRole("editors")));
         }
         sent.clear();
         return accounts;
@@ -100,49 +100,44 @@ class ClusterAccountsIT {
         return session.accounts().orElseThrow();
     }
 
-    private static Accounts read(ClusterAccounts accounts) throws Exception {
-        return ((Result.Done<Accounts>) accounts.read()).value();
-    }
-
     @ParameterizedTest
     @CsvSource({"OURS,V2", "OURS,V3", "ETCD,V2", "ETCD,V3"})
     void rolesDetermineWhichAccountsAUserSees(Kind kind, ApiVersion api) throws Exception {
         ClusterAccounts nobody = start(kind, api);
-        assertThat(read(nobody).isOn()).isFalse();
-        assertThat(nobody.apply(MADE)).isEmpty();
-        assertThat(nobody.apply(List.of(new AccountChange.AddUser(ANN)))).isPresent();
-        Accounts made = read(nobody);
+        assertThat(nobody.read().isOn()).isFalse();
+        nobody.apply(MADE);
+        assertThatThrownBy(() -> nobody.apply(List.of(new AccountChange.AddUser(ANN))))
+                .isInstanceOf(RefusedException.class);
+        Accounts made = nobody.read();
         assertThat(made.user("ann")).contains(new User("ann", List.of("editors")));
         assertThat(made.role("editors")).contains(new Role("editors", List.of(WRITING, READING)));
 
-        assertThat(nobody.apply(AccountForm.enabling(made, ROOT.password()))).isEmpty();
-        assertThat(read(nobody).scope()).isEqualTo(Scope.NONE);
+        nobody.apply(AccountForm.enabling(made, ROOT.password()));
+        assertThat(nobody.read().scope()).isEqualTo(Scope.NONE);
         ClusterAccounts root = accounts(access(api).as(ROOT, made));
-        Accounts on = read(root);
+        Accounts on = root.read();
         assertThat(on.isOn()).isTrue();
         assertThat(on.scope()).isEqualTo(Scope.ALL);
         assertThat(on.user("root")).contains(new User("root", List.of("root")));
 
         ClusterAccess hers = access(api).as(ANN, on);
         assertThat(hers.start()).isEqualTo(api == ApiVersion.V2 ? Key.of("/app") : Key.ROOT);
-        Accounts own = read(accounts(hers));
+        Accounts own = accounts(hers).read();
         assertThat(own.isOn()).isTrue();
         assertThat(own.scope()).isEqualTo(api == ApiVersion.V2 ? Scope.NONE : Scope.OWN);
         assertThat(own.role("editors")).isEqualTo(api == ApiVersion.V2 ? Optional.empty() : made.role("editors"));
 
-        assertThat(root.apply(List.of(
-                        new AccountChange.Forbid("editors", READING),
-                        new AccountChange.RevokeRole("ann", "editors"),
-                        new AccountChange.Disable())))
-                .isEmpty();
-        Accounts off = read(nobody);
+        root.apply(List.of(
+                new AccountChange.Forbid("editors", READING),
+                new AccountChange.RevokeRole("ann", "editors"),
+                new AccountChange.Disable()));
+        Accounts off = nobody.read();
         assertThat(off.isOn()).isFalse();
         assertThat(off.user("ann")).contains(new User("ann", List.of()));
         assertThat(off.role("editors")).contains(new Role("editors", List.of(WRITING)));
-        assertThat(nobody.apply(List.of(new AccountChange.RemoveUser("ann"), new AccountChange.RemoveRole("editors"))))
-                .isEmpty();
-        assertThat(read(nobody).user("ann")).isEmpty();
-        assertThat(read(nobody).role("editors")).isEmpty();
+        nobody.apply(List.of(new AccountChange.RemoveUser("ann"), new AccountChange.RemoveRole("editors")));
+        assertThat(nobody.read().user("ann")).isEmpty();
+        assertThat(nobody.read().role("editors")).isEmpty();
         assertThat(sent).isNotEmpty().noneMatch(request -> request.toString().contains("s3cret"));
     }
 
@@ -158,14 +153,13 @@ class ClusterAccountsIT {
         List<AccountChange> changes = new ArrayList<>();
         changes.add(new AccountChange.AddRole("r"));
         permissions.forEach(permission -> changes.add(new AccountChange.Allow("r", permission)));
-        assertThat(accounts.apply(changes)).isEmpty();
-        assertThat(read(accounts).role("r").orElseThrow().permissions())
+        accounts.apply(changes);
+        assertThat(accounts.read().role("r").orElseThrow().permissions())
                 .containsExactlyInAnyOrderElementsOf(permissions);
-        assertThat(accounts.apply(permissions.stream()
-                        .<AccountChange>map(one -> new AccountChange.Forbid("r", one))
-                        .toList()))
-                .isEmpty();
-        assertThat(read(accounts).role("r")).contains(new Role("r", List.of()));
+        accounts.apply(permissions.stream()
+                .<AccountChange>map(one -> new AccountChange.Forbid("r", one))
+                .toList());
+        assertThat(accounts.read().role("r")).contains(new Role("r", List.of()));
     }
 
     /** Replays the logged requests as copied commands, after the accounts have been reset. */
@@ -181,16 +175,14 @@ class ClusterAccountsIT {
     void copiedCommandsRepeatTheChanges(Kind kind, ApiVersion api, Program program) throws Exception {
         assumeTrue(OneMember.isEtcdInstalled(), "etcdctl is not installed");
         ClusterAccounts accounts = start(kind, api);
-        assertThat(accounts.apply(List.of(
-                        new AccountChange.AddRole("editors"),
-                        new AccountChange.Allow("editors", READING),
-                        new AccountChange.Allow("editors", WRITING))))
-                .isEmpty();
+        accounts.apply(List.of(
+                new AccountChange.AddRole("editors"),
+                new AccountChange.Allow("editors", READING),
+                new AccountChange.Allow("editors", WRITING)));
         List<LoggedRequest> changes =
                 sent.stream().filter(one -> !one.request().isRead()).toList();
-        Optional<Role> made = read(accounts).role("editors");
-        assertThat(accounts.apply(List.of(new AccountChange.RemoveRole("editors"))))
-                .isEmpty();
+        Optional<Role> made = accounts.read().role("editors");
+        accounts.apply(List.of(new AccountChange.RemoveRole("editors")));
         for (LoggedRequest one : changes) {
             String line =
                     new RequestText(one.endpoint()).line(program, one.request()).orElseThrow();
@@ -200,6 +192,6 @@ class ClusterAccountsIT {
                     .start();
             assertThat(shell.waitFor()).as(line).isZero();
         }
-        assertThat(read(accounts).role("editors")).isPresent().isEqualTo(made);
+        assertThat(accounts.read().role("editors")).isPresent().isEqualTo(made);
     }
 }

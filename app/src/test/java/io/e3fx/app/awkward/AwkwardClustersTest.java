@@ -2,14 +2,16 @@ package io.e3fx.app.awkward;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.e3fx.app.changes.Job;
-import io.e3fx.app.changes.JournalDriver;
-import io.e3fx.app.operations.DeletionRun;
-import io.e3fx.app.operations.TransferRun;
-import io.e3fx.app.operations.TtlRun;
+import io.e3fx.app.changes.TasksViewModel;
+import io.e3fx.keyspace.plan.PlanRun;
+import io.e3fx.keyspace.plan.TtlRun;
+import io.e3fx.keyspace.task.Job;
+import io.e3fx.keyspace.undo.JournalDriver;
 import io.e3fx.testkit.AwkwardCluster;
+import java.io.IOException;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.constantpool.ClassEntry;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -41,10 +43,10 @@ class AwkwardClustersTest {
             read("leases", ReadFeatures::leases),
             write("save", WriteFeatures::save),
             write("create", WriteFeatures::create),
-            write("delete a directory", writes -> writes.delete("/app"), DeletionRun.class),
-            write("delete a subdirectory", writes -> writes.delete("/app/dir"), DeletionRun.class),
-            write("move", WriteFeatures::move, TransferRun.class),
-            write("copy", WriteFeatures::copy, TransferRun.class),
+            write("delete a directory", writes -> writes.delete("/app"), PlanRun.class),
+            write("delete a subdirectory", writes -> writes.delete("/app/dir"), PlanRun.class),
+            write("move", WriteFeatures::move, PlanRun.class),
+            write("copy", WriteFeatures::copy, PlanRun.class),
             write("import", WriteFeatures::importFile),
             write("restore", WriteFeatures::restore),
             write("compare and apply", WriteFeatures::compareAndApply),
@@ -85,8 +87,27 @@ class AwkwardClustersTest {
     /** Finds classes, not lambdas. */
     @Test
     void everyJobHasARow() throws Exception {
-        Path classes = Path.of(
-                Job.class.getProtectionDomain().getCodeSource().getLocation().toURI());
+        List<String> jobs = new ArrayList<>();
+        for (Class<?> inModule : List.of(Job.class, TasksViewModel.class)) {
+            Path location = Path.of(
+                    inModule.getProtectionDomain().getCodeSource().getLocation().toURI());
+            if (Files.isDirectory(location)) {
+                jobs.addAll(jobsIn(location));
+            } else {
+                try (var jar = FileSystems.newFileSystem(location)) {
+                    jobs.addAll(jobsIn(jar.getPath("/")));
+                }
+            }
+        }
+
+        assertThat(jobs)
+                .hasSameElementsAs(FEATURES.stream()
+                        .flatMap(feature -> feature.jobs().stream())
+                        .map(Class::getName)
+                        .toList());
+    }
+
+    private static List<String> jobsIn(Path classes) throws IOException {
         List<String> jobs = new ArrayList<>();
         try (Stream<Path> files = Files.walk(classes)) {
             for (Path file :
@@ -97,11 +118,7 @@ class AwkwardClustersTest {
                 }
             }
         }
-        assertThat(jobs)
-                .hasSameElementsAs(FEATURES.stream()
-                        .flatMap(feature -> feature.jobs().stream())
-                        .map(Class::getName)
-                        .toList());
+        return jobs;
     }
 
     private static String className(ClassEntry entry) {

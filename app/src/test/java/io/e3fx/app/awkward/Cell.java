@@ -8,6 +8,7 @@ import io.e3fx.app.session.ClusterAccess;
 import io.e3fx.app.session.ClusterView;
 import io.e3fx.app.session.Session;
 import io.e3fx.launcher.client.ApiVersion;
+import io.e3fx.launcher.client.EtcdException;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.node.v3.V3Store;
 import io.e3fx.testkit.AwkwardCluster;
@@ -176,7 +177,11 @@ final class Cell implements AutoCloseable {
 
     void run(Step step) {
         var _ = clock().call(() -> {
-            step.run();
+            try {
+                step.run();
+            } catch (EtcdException failure) {
+                throw new ReportedFailure(failure);
+            }
             return true;
         });
         clock().settle();

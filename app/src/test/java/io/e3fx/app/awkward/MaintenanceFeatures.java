@@ -4,12 +4,13 @@ import static io.e3fx.app.awkward.ReportedFailure.require;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.session.ClusterMaintenance;
-import io.e3fx.app.session.ClusterMaintenance.Result;
+import io.e3fx.app.session.ClusterMaintenance.Outcome;
 import io.e3fx.app.session.MaintenanceMembers;
 import io.e3fx.app.session.MemberView;
-import io.e3fx.app.session.ReadResult;
 import io.e3fx.app.session.SnapshotSession;
+import io.e3fx.launcher.client.EtcdException;
 import io.e3fx.launcher.client.Key;
+import io.e3fx.launcher.client.KeyNode;
 import io.e3fx.node.v3.Alarm;
 import io.e3fx.testkit.TestCluster;
 import io.e3fx.testkit.TestMember;
@@ -17,10 +18,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 /** The rows that do maintenance. {@link Cell} checks that they change no key, and use no learner, stale member or twin. */
 final class MaintenanceFeatures {
@@ -51,16 +52,25 @@ final class MaintenanceFeatures {
     void snapshot() {
         Path file = cell.file("snapshot.db");
         check(true, () -> {
-            Result result = maintenance.snapshot(cell.view(), file, UNWATCHED);
-            assertThat(Files.exists(file)).isEqualTo(result instanceof Result.Saved);
-            Result.Saved saved = require(Result.Saved.class, result);
+            Outcome result;
+            try {
+                result = maintenance.snapshot(cell.view(), file, UNWATCHED);
+            } catch (EtcdException failure) {
+                assertThat(file).doesNotExist();
+                throw failure;
+            }
+            assertThat(Files.exists(file)).isEqualTo(result instanceof Outcome.Saved);
+            Outcome.Saved saved = require(Outcome.Saved.class, result);
             assertThat(saved.revision()).isEqualTo(cluster.revision());
             assertThat(saved.isCurrent()).isEqualTo(cell.fixture().keepsQuorum());
             assertThat(cell.recipients("Snapshot")).containsExactly(cluster.member(saved.member()));
             try (SnapshotSession backup = SnapshotSession.open(file, Key.SLASH, cell.clock(), _ -> {})) {
-                Map<String, FlatKeys.Entry> keys = ReadFeatures.expand(backup.keys(), Key.ROOT).stream()
-                        .map(listed -> ((ReadResult.Found) backup.keys().read(listed.key())).node())
-                        .collect(Collectors.toMap(node -> FlatKeys.name(node.key()), FlatKeys::entry));
+                Map<String, FlatKeys.Entry> keys = new HashMap<>();
+                for (KeyNode listed : ReadFeatures.expand(backup.keys(), Key.ROOT)) {
+                    KeyNode node = backup.keys().read(listed.key()).node().orElseThrow();
+                    assertThat(keys.put(FlatKeys.name(node.key()), FlatKeys.entry(node)))
+                            .isNull();
+                }
                 assertThat(keys).isEqualTo(cell.keys("/"));
             }
         });
@@ -69,7 +79,7 @@ final class MaintenanceFeatures {
     void compact() {
         check(!usable.isEmpty(), () -> {
             require(
-                    Result.Done.class,
+                    Outcome.Done.class,
                     maintenance.compact(cell.view().etcdIndex().orElseThrow()));
             assertCompacted();
         });
@@ -77,7 +87,7 @@ final class MaintenanceFeatures {
 
     void defragment() {
         check(!usable.isEmpty(), () -> {
-            require(Result.Done.class, maintenance.defragment(cell.view(), new ArrayList<>(), UNWATCHED));
+            require(Outcome.Done.class, maintenance.defragment(cell.view(), new ArrayList<>(), UNWATCHED));
             assertDefragmented();
         });
     }
@@ -88,7 +98,7 @@ final class MaintenanceFeatures {
                 usable.size() == cluster.state().membership().voters().size();
         check(hasAllVoters, () -> {
             long revision = cell.view().etcdIndex().orElseThrow();
-            require(Result.Disarmed.class, maintenance.reclaim(cell.view(), revision, new ArrayList<>(), UNWATCHED));
+            require(Outcome.Disarmed.class, maintenance.reclaim(cell.view(), revision, new ArrayList<>(), UNWATCHED));
             assertThat(hasAllVoters).as("no voter is missing").isTrue();
             assertCompacted();
             assertDefragmented();
@@ -110,7 +120,7 @@ final class MaintenanceFeatures {
                                 .contains(member))
                         .as("%s is offered", next)
                         .isEqualTo(isCandidate);
-                require(Result.Done.class, maintenance.moveLeader(cell.view(), member));
+                require(Outcome.Done.class, maintenance.moveLeader(cell.view(), member));
                 assertThat(cluster.leader()).contains(next);
             });
             cell.clock().advance(Duration.ofSeconds(1));
@@ -125,7 +135,7 @@ final class MaintenanceFeatures {
                 throw new ReportedFailure(overview);
             }
             assertThat(overview.alarms()).hasSize(1);
-            require(Result.Done.class, maintenance.disarm(overview.alarms()));
+            require(Outcome.Done.class, maintenance.disarm(overview.alarms()));
             assertThat(cell.store().spaceQuota().alarms()).isEmpty();
         });
     }

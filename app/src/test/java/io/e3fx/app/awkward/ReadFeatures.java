@@ -1,24 +1,22 @@
 package io.e3fx.app.awkward;
 
-import static io.e3fx.app.awkward.ReportedFailure.done;
 import static io.e3fx.app.awkward.ReportedFailure.require;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.awkward.FlatKeys.Entry;
 import io.e3fx.app.exchange.ExportViewModel;
-import io.e3fx.app.exchange.FileFormat;
-import io.e3fx.app.exchange.Loss;
 import io.e3fx.app.fx.Background;
 import io.e3fx.app.fx.FxMailbox;
 import io.e3fx.app.health.CompareDriver;
 import io.e3fx.app.search.SearchDriver;
 import io.e3fx.app.session.Deletion;
-import io.e3fx.app.session.KeyAccess;
 import io.e3fx.app.session.PastKeys;
-import io.e3fx.app.session.ReadResult;
-import io.e3fx.app.session.Result;
+import io.e3fx.keyspace.formats.FileFormat;
+import io.e3fx.keyspace.formats.Loss;
 import io.e3fx.launcher.client.Bytes;
+import io.e3fx.launcher.client.EtcdException;
 import io.e3fx.launcher.client.Key;
+import io.e3fx.launcher.client.KeyAccess;
 import io.e3fx.launcher.client.KeyHistory;
 import io.e3fx.launcher.client.KeyNode;
 import io.e3fx.launcher.client.Lease;
@@ -36,7 +34,6 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /** The rows that read. Each must return exactly the current readable keys, or report what it could not read. */
 final class ReadFeatures {
@@ -54,9 +51,9 @@ final class ReadFeatures {
     }
 
     /** Lists every directory without values, as the tree does. */
-    static List<KeyNode> expand(KeyAccess keys, Key directory) {
+    static List<KeyNode> expand(KeyAccess keys, Key directory) throws EtcdException, InterruptedException {
         List<KeyNode> children = new ArrayList<>();
-        require(ReadResult.Found.class, keys.list(directory, new Listing() {
+        KeyAccess.Lookup listed = keys.list(directory, new Listing() {
             @Override
             public void begin() {
                 children.clear();
@@ -74,23 +71,28 @@ final class ReadFeatures {
 
             @Override
             public void received(long bytes) {}
-        }));
-        return children.stream()
-                .flatMap(child -> child.isDirectory() ? expand(keys, child.key()).stream() : Stream.of(child))
-                .toList();
+        });
+        if (listed.node().isEmpty()) {
+            throw new ReportedFailure(listed);
+        }
+        List<KeyNode> expanded = new ArrayList<>();
+        for (KeyNode child : children) {
+            expanded.addAll(child.isDirectory() ? expand(keys, child.key()) : List.of(child));
+        }
+        return expanded;
     }
 
     static void search(Cell cell) {
         cell.read(() -> assertHits(
                 cell,
-                SearchDriver.inValues(cell.session().scan(), "d"),
+                SearchDriver.inValues(cell.session().keys(), "d"),
                 entry -> entry.value().contains("d")));
     }
 
     static void expiringSoon(Cell cell) {
         cell.read(() -> assertHits(
                 cell,
-                SearchDriver.expiringWithinAnHour(cell.session().scan()),
+                SearchDriver.expiringWithinAnHour(cell.session().keys()),
                 entry -> entry.lease() != 0
                         && cell.store().leases().byId().get(entry.lease()).ttlSeconds() <= 3600));
     }
@@ -106,7 +108,7 @@ final class ReadFeatures {
         Background background = new Background(work::add, new FxMailbox(cell.clock(), Runnable::run));
         Path file = cell.file("export.json");
         cell.read(() -> {
-            try (var model = new ExportViewModel(cell.session().scan().selections(), Key.SLASH, background)) {
+            try (var model = new ExportViewModel(cell.session().keys(), Key.SLASH, background)) {
                 model.formatProperty().set(FileFormat.ETCDCTL);
                 model.read(List.of(Key.of("/app")));
                 drain(work);
@@ -140,15 +142,15 @@ final class ReadFeatures {
     }
 
     static void count(Cell cell) {
-        cell.read(() -> assertThat(
-                        done(cell.session().keys().revisions().orElseThrow().count(Key.of("/app"))))
-                .isEqualTo(cell.readable("/app").size()));
+        cell.read(
+                () -> assertThat(cell.session().keys().revisions().orElseThrow().count(Key.of("/app")))
+                        .isEqualTo(cell.readable("/app").size()));
     }
 
     static void storageScan(Cell cell) {
         ClusterScan scan = cell.session().usageScan().orElseThrow();
         cell.read(() -> {
-            var usage = done(Result.of(() -> scan.run(Bytes.EMPTY, Key.SLASH, (_, _) -> {})));
+            var usage = scan.run(Bytes.EMPTY, Key.SLASH, (_, _) -> {});
             assertKeys(
                     usage.largest().stream()
                             .map(node -> Key.of(node.name(), Key.SLASH))
@@ -163,7 +165,7 @@ final class ReadFeatures {
         PastKeys past = cell.session().past().orElseThrow();
         cell.read(() -> {
             for (String name : cell.readable("/app").keySet()) {
-                var found = require(PastKeys.Changes.Found.class, past.versions(cell.single(name), ALL_REVISIONS));
+                var found = past.versions(cell.single(name), ALL_REVISIONS);
                 requireExhaustive(found.coverage());
                 assertThat(found.changes().reversed().stream().map(event -> FlatKeys.entry(event.node())))
                         .as("the versions of %s", name)
@@ -181,7 +183,7 @@ final class ReadFeatures {
         cell.cluster().deletePrefix("/app/dir");
         cell.cluster().delete("/apple");
         cell.read(() -> {
-            var found = done(cell.session().past().orElseThrow().deleted(Key.of("/app"), ALL_REVISIONS));
+            var found = cell.session().past().orElseThrow().deleted(Key.of("/app"), ALL_REVISIONS);
             requireExhaustive(found.coverage());
             assertKeys(
                     found.deletions().stream()
@@ -233,9 +235,9 @@ final class ReadFeatures {
         cell.keys("/").keySet().stream().filter(name -> !cell.isPermitted(name)).forEach(cell.cluster()::delete);
     }
 
-    private static void assertLeases(Cell cell) throws InterruptedException {
+    private static void assertLeases(Cell cell) throws EtcdException, InterruptedException {
         Map<String, Entry> keys = cell.keys("/");
-        var listed = done(cell.session().leases().orElseThrow().list());
+        var listed = cell.session().leases().orElseThrow().list();
         assertThat(listed.leases())
                 .extracting(Lease::id)
                 .containsExactlyInAnyOrderElementsOf(

@@ -1,7 +1,5 @@
 package io.e3fx.app.awkward;
 
-import io.e3fx.app.session.Result;
-
 /** The app has reported that it could not do something. Whether that is acceptable depends on the fixture. */
 public final class ReportedFailure extends RuntimeException {
     private static final long serialVersionUID = 1L;
@@ -16,12 +14,5 @@ public final class ReportedFailure extends RuntimeException {
             throw new ReportedFailure(result);
         }
         return success.cast(result);
-    }
-
-    static <T> T done(Result<T> result) {
-        if (result instanceof Result.Done<T>(T value)) {
-            return value;
-        }
-        throw new ReportedFailure(result);
     }
 }

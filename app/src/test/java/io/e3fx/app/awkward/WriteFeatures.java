@@ -1,6 +1,5 @@
 package io.e3fx.app.awkward;
 
-import static io.e3fx.app.awkward.ReportedFailure.done;
 import static io.e3fx.app.awkward.ReportedFailure.require;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -8,38 +7,36 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.e3fx.app.awkward.Cell.Expected;
 import io.e3fx.app.awkward.Cell.Step;
 import io.e3fx.app.awkward.FlatKeys.Entry;
-import io.e3fx.app.changes.Job;
-import io.e3fx.app.changes.JournalDriver;
-import io.e3fx.app.changes.JournaledKeys;
-import io.e3fx.app.changes.KeyTally;
-import io.e3fx.app.changes.TaskLabel;
-import io.e3fx.app.changes.TaskReport;
-import io.e3fx.app.exchange.DifferenceRun;
-import io.e3fx.app.exchange.DifferenceSurvey;
-import io.e3fx.app.exchange.DifferenceSurvey.Scope;
-import io.e3fx.app.exchange.Differences;
-import io.e3fx.app.exchange.KeyDifference;
 import io.e3fx.app.operations.CountDriver;
-import io.e3fx.app.operations.DeletionRun;
-import io.e3fx.app.operations.OnExisting;
-import io.e3fx.app.operations.OperationLimits;
-import io.e3fx.app.operations.Transfer;
-import io.e3fx.app.operations.TransferPlan;
-import io.e3fx.app.operations.TransferRun;
-import io.e3fx.app.operations.TransferSurvey;
-import io.e3fx.app.operations.TtlRun;
 import io.e3fx.app.session.ClusterLeases;
-import io.e3fx.app.session.KeyAccess;
-import io.e3fx.app.session.ReadResult;
 import io.e3fx.app.session.SnapshotSession;
-import io.e3fx.app.session.WriteResult;
+import io.e3fx.keyspace.formats.KeyNaming;
+import io.e3fx.keyspace.plan.Differences;
+import io.e3fx.keyspace.plan.KeyDifference;
+import io.e3fx.keyspace.plan.OnExisting;
+import io.e3fx.keyspace.plan.OperationLimits;
+import io.e3fx.keyspace.plan.Plan;
+import io.e3fx.keyspace.plan.PlanRun;
+import io.e3fx.keyspace.plan.Planner;
+import io.e3fx.keyspace.plan.Planner.Scope;
+import io.e3fx.keyspace.plan.Transfer;
+import io.e3fx.keyspace.plan.TtlRun;
+import io.e3fx.keyspace.task.Job;
+import io.e3fx.keyspace.task.KeyTally;
+import io.e3fx.keyspace.task.TaskLabel;
+import io.e3fx.keyspace.task.TaskReport;
+import io.e3fx.keyspace.undo.JournalDriver;
+import io.e3fx.keyspace.undo.JournaledKeys;
 import io.e3fx.launcher.client.ApiVersion;
 import io.e3fx.launcher.client.Bytes;
+import io.e3fx.launcher.client.EtcdException;
 import io.e3fx.launcher.client.Key;
+import io.e3fx.launcher.client.KeyAccess;
 import io.e3fx.launcher.client.KeyNode;
 import io.e3fx.launcher.client.KeyRange;
 import io.e3fx.launcher.client.Lease;
 import io.e3fx.launcher.client.Ttl;
+import io.e3fx.launcher.client.WriteOutcome;
 import io.e3fx.launcher.client.v3.V3Client;
 import io.e3fx.testkit.TestCluster;
 import java.io.IOException;
@@ -48,6 +45,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -79,12 +77,12 @@ final class WriteFeatures {
         Map<String, Entry> edited = cell.readable("/app");
         check(
                 () -> {
-                    List<KeyNode> opened = edited.keySet().stream()
-                            .map(cell::single)
-                            .map(this::read)
-                            .toList();
+                    List<KeyNode> opened = new ArrayList<>();
+                    for (String name : edited.keySet()) {
+                        opened.add(read(cell.single(name)));
+                    }
                     return () -> opened.forEach(node -> require(
-                            WriteResult.Done.class,
+                            WriteOutcome.Applied.class,
                             keys.save(
                                     node.key(),
                                     Bytes.of("saved"),
@@ -100,7 +98,7 @@ final class WriteFeatures {
         cell.check(
                 cell.fixture().keepsQuorum(),
                 () -> names.forEach(name -> require(
-                        WriteResult.Done.class, keys.create(FlatKeys.key(name), Bytes.of("created"), Ttl.NONE))),
+                        WriteOutcome.Applied.class, keys.create(FlatKeys.key(name), Bytes.of("created"), Ttl.NONE))),
                 after -> names.forEach(name -> after.keys().put(name, new Entry("created", 0))));
     }
 
@@ -111,8 +109,8 @@ final class WriteFeatures {
                 after -> after.keys().keySet().removeIf(FlatKeys.atOrBelow(path)));
     }
 
-    private Step previewDeletion(String path) throws InterruptedException {
-        OptionalLong revision = done(cell.session().revision());
+    private Step previewDeletion(String path) throws EtcdException, InterruptedException {
+        OptionalLong revision = cell.session().revision();
         KeyNode node = read(Key.of(path));
         int count = CountDriver.count(keys, node.key(), revision.orElseThrow());
         assertThat(count)
@@ -120,7 +118,7 @@ final class WriteFeatures {
                 .isEqualTo(cell.keys(path).size());
         return task(
                 KeyTally.of(KeyTally.Effect.DELETE, count),
-                access -> new DeletionRun(access, List.of(node), revision, LIMITS));
+                access -> new PlanRun(access, Plan.deleting(List.of(node), revision), LIMITS, cell.clock()));
     }
 
     void move() {
@@ -135,14 +133,12 @@ final class WriteFeatures {
         check(() -> previewTransfer(Transfer.Kind.COPY), after -> after.keys().putAll(copies()));
     }
 
-    private Step previewTransfer(Transfer.Kind kind) {
-        var result = new TransferSurvey(keys, LIMITS, cell.clock())
-                .survey(Transfer.to(kind, Key.of("/app"), Key.of("/other")), () -> false, _ -> {});
-        TransferPlan plan = require(TransferSurvey.Result.Planned.class, result).plan();
+    private Step previewTransfer(Transfer.Kind kind) throws EtcdException, InterruptedException {
+        Plan plan = planner()
+                .plan(Transfer.to(kind, Key.of("/app"), Key.of("/other")))
+                .with(OnExisting.OVERWRITE);
         assertNamesUnreadable(plan.unreadable().source());
-        return task(
-                plan.tally(OnExisting.OVERWRITE),
-                access -> new TransferRun(access, plan, OnExisting.OVERWRITE, LIMITS, cell.clock()));
+        return task(plan.tally(), access -> new PlanRun(access, plan, LIMITS, cell.clock()));
     }
 
     /** The readable keys of {@code /app}, with their names in {@code /other}. */
@@ -159,7 +155,9 @@ final class WriteFeatures {
                 cell.file("import.csv"),
                 names.stream().map(name -> name + ",imported\n").collect(Collectors.joining("", "key,value\n", "")));
         check(
-                () -> applyAll(survey().ofFile(file, "/app", Scope.BOTH, () -> false), TransferPlan.Unreadable::target),
+                () -> applyAll(
+                        planner().compareFile(file, new KeyNaming(false, Key.SLASH), "/app", Scope.BOTH),
+                        Plan.Unreadable::target),
                 after -> {
                     after.keys().keySet().removeIf(name -> name.startsWith("/app/") && cell.isPermitted(name));
                     names.stream()
@@ -186,8 +184,7 @@ final class WriteFeatures {
         try (SnapshotSession backup = SnapshotSession.open(file, Key.SLASH, cell.clock(), _ -> {})) {
             check(
                     () -> applyAll(
-                            survey().ofSnapshot(backup.keys(), List.of(Key.of("/app")), () -> false),
-                            TransferPlan.Unreadable::target),
+                            planner().compareSnapshot(backup.keys(), List.of(Key.of("/app"))), Plan.Unreadable::target),
                     after -> after.keys().putAll(saved));
         }
     }
@@ -196,8 +193,8 @@ final class WriteFeatures {
         var route = new Transfer.Route(Key.of("/app"), Key.of("/other"));
         check(
                 () -> applyAll(
-                        survey().ofDirectory(keys, Transfer.Kind.COPY, route, Scope.BOTH, () -> false, _ -> {}),
-                        TransferPlan.Unreadable::source),
+                        planner().compareDirectory(keys, Transfer.Kind.COPY, route, Scope.BOTH),
+                        Plan.Unreadable::source),
                 after -> {
                     after.keys()
                             .keySet()
@@ -207,19 +204,18 @@ final class WriteFeatures {
                 });
     }
 
-    private DifferenceSurvey survey() {
-        return new DifferenceSurvey(keys, cell.session().access(), LIMITS, cell.clock());
+    private Planner planner() {
+        return new Planner(keys, LIMITS, cell.clock());
     }
 
-    private Step applyAll(DifferenceSurvey.Result result, Function<TransferPlan.Unreadable, List<KeyRange>> side) {
-        Differences preview =
-                require(DifferenceSurvey.Result.Found.class, result).differences();
+    private Step applyAll(Differences preview, Function<Plan.Unreadable, List<KeyRange>> side) {
+
         assertNamesUnreadable(side.apply(preview.plan().unreadable()));
-        DifferenceRun run = preview.taking(preview.list().stream()
+        Plan plan = preview.taking(preview.list().stream()
                 .filter(row -> row.kind().isPossible())
                 .map(KeyDifference::key)
                 .collect(Collectors.toSet()));
-        return task(run.tally(), access -> run.job(access, LIMITS, cell.clock()));
+        return task(plan.tally(), access -> new PlanRun(access, plan, LIMITS, cell.clock()));
     }
 
     private void assertNamesUnreadable(List<KeyRange> ranges) {
@@ -266,11 +262,11 @@ final class WriteFeatures {
         ClusterLeases leases = cell.session().leases().orElseThrow();
         check(
                 () -> {
-                    Lease shown = done(leases.list()).leases().stream()
+                    Lease shown = leases.list().leases().stream()
                             .filter(lease -> lease.id() == id)
                             .findFirst()
                             .orElseThrow();
-                    return () -> assertThat(done(leases.revoke(shown))).isEmpty();
+                    return () -> assertThat(leases.revoke(shown)).isEmpty();
                 },
                 after -> {
                     after.leases().remove(id);
@@ -288,14 +284,12 @@ final class WriteFeatures {
         } else {
             // The quorum is lost between the preview and its confirmation. A second preview must not use stale keys.
             cell.check(false, cell.clock().call(preview), change);
-            cell.run(() -> assertThatThrownBy(preview::call).isInstanceOf(ReportedFailure.class));
+            cell.run(() -> assertThatThrownBy(preview::call).isInstanceOf(EtcdException.class));
         }
     }
 
-    private KeyNode read(Key key) {
-        ReadResult result = keys.read(key);
-        assertThat(result).isNotInstanceOf(ReadResult.Missing.class);
-        return require(ReadResult.Found.class, result).node();
+    private KeyNode read(Key key) throws EtcdException, InterruptedException {
+        return keys.read(key).node().orElseThrow();
     }
 
     private Step task(KeyTally confirmed, Function<KeyAccess, Job> work) {

@@ -2,7 +2,6 @@ package io.e3fx.app.changes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.e3fx.app.changes.Journal.Direction;
 import io.e3fx.app.compare.ComparisonView;
 import io.e3fx.app.fx.Background;
 import io.e3fx.app.fx.FxExtension;
@@ -11,6 +10,7 @@ import io.e3fx.app.fx.Texts;
 import io.e3fx.app.session.KitKeys;
 import io.e3fx.app.session.ProblemTexts;
 import io.e3fx.app.terminal.RequestText.Program;
+import io.e3fx.keyspace.undo.Journal.Direction;
 import io.e3fx.launcher.client.ApiVersion;
 import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.Key;

@@ -3,11 +3,11 @@ package io.e3fx.app.connect;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.e3fx.app.files.UnfitFileException;
-import io.e3fx.app.files.UnfitFileException.Fault;
-import io.e3fx.app.files.UserFiles;
 import io.e3fx.app.session.WriteCaution;
 import io.e3fx.json.JsonObject;
+import io.e3fx.keyspace.formats.UnfitFileException;
+import io.e3fx.keyspace.formats.UnfitFileException.Fault;
+import io.e3fx.keyspace.formats.UserFiles;
 import io.e3fx.launcher.client.tls.TlsFiles;
 import java.util.Arrays;
 import java.util.List;

@@ -3,7 +3,6 @@ package io.e3fx.app.connect;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.e3fx.app.files.UnfitFileException;
 import io.e3fx.app.fx.Texts;
 import io.e3fx.app.session.ClusterAccess;
 import io.e3fx.app.session.ConnectionCheck;
@@ -12,6 +11,7 @@ import io.e3fx.app.ssh.SshHost;
 import io.e3fx.app.ssh.SshTunnels;
 import io.e3fx.app.terminal.CurlLine;
 import io.e3fx.app.terminal.RequestText;
+import io.e3fx.keyspace.formats.UnfitFileException;
 import io.e3fx.launcher.client.http.RawRequest;
 import java.time.InstantSource;
 import java.util.List;

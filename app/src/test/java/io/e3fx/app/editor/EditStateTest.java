@@ -12,16 +12,20 @@ import io.e3fx.app.editor.EditState.Remark;
 import io.e3fx.app.editor.EditState.Theirs;
 import io.e3fx.app.editor.EditState.Theirs.Removal;
 import io.e3fx.app.formats.ValueWarning;
-import io.e3fx.app.session.Problem;
+import io.e3fx.launcher.client.Action;
 import io.e3fx.launcher.client.Bytes;
-import io.e3fx.launcher.client.ErrorCode;
+import io.e3fx.launcher.client.ClientException;
 import io.e3fx.launcher.client.EtcdError;
+import io.e3fx.launcher.client.EtcdException;
+import io.e3fx.launcher.client.EtcdException.Reason;
+import io.e3fx.launcher.client.Event;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
+import io.e3fx.launcher.client.RefusedException;
+import io.e3fx.launcher.client.WriteOutcome;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
-import java.util.OptionalInt;
-import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 
 class EditStateTest {
@@ -30,7 +34,11 @@ class EditStateTest {
     private static final KeyNode NEWER = key("/k", "theirs", 8);
     private static final Theirs SAME = new Theirs.Same();
     private static final Note NONE = new Note.None();
-    private static final Problem PROBLEM = new Problem.Unreachable("nobody");
+    private static final EtcdException PROBLEM = new ClientException(Reason.UNREACHABLE, "nobody");
+    private static final Input LEASED_CONFLICT = conflict(
+            new KeyNode(NEWER.key(), NEWER.value(), false, Optional.empty(), Optional.empty(), List.of(), 7, 1, 42, 2));
+    private static final Input UNANSWERED =
+            new Input.Written(new WriteOutcome.Unknown(new ClientException(Reason.OUTCOME_UNKNOWN, "lost")));
 
     private final EditState viewing = EditState.initial()
             .next(new Input.Chosen(Optional.of(Key.of("/k"))))
@@ -41,15 +49,10 @@ class EditStateTest {
     @Test
     void aShownValueGoesWhenItsPermissionIsRevokedButNotWhenTheClusterIsUnreachable() {
         EditState viewing = new EditState.Viewing(BASE);
-        Problem denied = new Problem.Refused(new EtcdError(
-                401,
-                OptionalInt.of(ErrorCode.UNAUTHORIZED),
-                "permission denied",
-                Optional.empty(),
-                OptionalLong.empty()));
+        EtcdException denied = new RefusedException(EtcdError.of(Reason.PERMISSION_DENIED, 401, "permission denied"));
         assertThat(viewing.next(new Input.NotRead(BASE.key(), denied)))
                 .isEqualTo(new EditState.Unreadable(BASE.key(), denied));
-        assertThat(viewing.next(new Input.NotRead(BASE.key(), new Problem.Unreachable(""))))
+        assertThat(viewing.next(new Input.NotRead(BASE.key(), new ClientException(Reason.UNREACHABLE, ""))))
                 .isEqualTo(viewing);
     }
 
@@ -84,18 +87,18 @@ class EditStateTest {
     @Test
     void aSavedDraftIsShown() {
         KeyNode saved = key("/k", "mine", 6);
-        assertThat(saving.next(new Input.Saved(saved))).isEqualTo(new EditState.Viewing(saved));
+        assertThat(saving.next(applied(saved))).isEqualTo(new EditState.Viewing(saved));
     }
 
     @Test
     void aChangeThatOvertookTheAnswerIsShownInstead() {
         EditState overtaken = saving.next(new Input.ServerChanged(NEWER));
-        assertThat(overtaken.next(new Input.Saved(key("/k", "mine", 6)))).isEqualTo(new EditState.Viewing(NEWER));
+        assertThat(overtaken.next(applied(key("/k", "mine", 6)))).isEqualTo(new EditState.Viewing(NEWER));
     }
 
     @Test
     void aConflictShowsTheirsAndKeepsMine() {
-        EditState comparing = saving.next(new Input.Refused());
+        EditState comparing = saving.next(LEASED_CONFLICT);
         assertThat(comparing).isEqualTo(new EditState.Comparing(BASE, Bytes.of("mine")));
         assertThat(comparing.next(new Input.Read(NEWER)))
                 .isEqualTo(new Editing(BASE, Bytes.of("mine"), new Theirs.Changed(NEWER), new Note.Conflict()));
@@ -103,33 +106,33 @@ class EditStateTest {
 
     @Test
     void aConflictWithARemovalKeepsMine() {
-        assertThat(saving.next(new Input.Refused()).next(new Input.NotThere(Key.of("/k"))))
+        assertThat(saving.next(LEASED_CONFLICT).next(new Input.NotThere(Key.of("/k"))))
                 .isEqualTo(new Editing(
                         BASE, Bytes.of("mine"), new Theirs.Removed(0, Removal.UNKNOWN), new Note.Conflict()));
     }
 
     @Test
     void keepingMineBuildsOnTheirIndex() {
-        EditState conflict = saving.next(new Input.Refused()).next(new Input.Read(NEWER));
+        EditState conflict = saving.next(LEASED_CONFLICT).next(new Input.Read(NEWER));
         assertThat(conflict.next(new Input.KeepMine())).isEqualTo(new Editing(NEWER, Bytes.of("mine"), SAME, NONE));
     }
 
     @Test
     void takingTheirsShowsThem() {
-        EditState conflict = saving.next(new Input.Refused()).next(new Input.Read(NEWER));
+        EditState conflict = saving.next(LEASED_CONFLICT).next(new Input.Read(NEWER));
         assertThat(conflict.next(new Input.TakeTheirs())).isEqualTo(new EditState.Viewing(NEWER));
     }
 
     @Test
     void anUnansweredSaveThatTurnsOutToBeDoneIsShown() {
         KeyNode done = key("/k", "mine", 6);
-        EditState resolving = saving.next(new Input.Unanswered("lost"));
+        EditState resolving = saving.next(UNANSWERED);
         assertThat(resolving.next(new Input.Read(done))).isEqualTo(new EditState.Viewing(done, Remark.SAVED_AFTER_ALL));
     }
 
     @Test
     void anUnansweredSaveThatDoesNotShowIsSaidToBeUnknown() {
-        EditState resolving = saving.next(new Input.Unanswered("lost"));
+        EditState resolving = saving.next(UNANSWERED);
         assertThat(resolving.next(new Input.Read(BASE)))
                 .isEqualTo(new Editing(BASE, Bytes.of("mine"), SAME, new Note.Unknown("lost")));
         assertThat(resolving.next(new Input.NotRead(Key.of("/k"), PROBLEM)))
@@ -138,7 +141,7 @@ class EditStateTest {
 
     @Test
     void aSaveThatWasSurelyNotDoneLeavesTheDraft() {
-        assertThat(saving.next(new Input.NotSaved(PROBLEM)))
+        assertThat(saving.next(new Input.Written(new WriteOutcome.Rejected(PROBLEM))))
                 .isEqualTo(new Editing(BASE, Bytes.of("mine"), SAME, new Note.Failed(PROBLEM)));
     }
 
@@ -244,7 +247,7 @@ class EditStateTest {
     @Test
     void aSaveThatARenewalHasOvertakenIsToBeSentOnceMore() {
         KeyNode renewed = key("/k", "old", 8);
-        EditState refused = saving.next(new Input.Refused()).next(new Input.Read(renewed));
+        EditState refused = saving.next(LEASED_CONFLICT).next(new Input.Read(renewed));
         assertThat(refused).isEqualTo(new Editing(renewed, Bytes.of("mine"), SAME, new Note.Renewed()));
         assertThat(refused.next(new Input.Save())).isEqualTo(new EditState.Saving(renewed, Bytes.of("mine"), SAME));
     }
@@ -252,7 +255,7 @@ class EditStateTest {
     @Test
     void aValueThatIsPutBackIsNoConflictAnyMore() {
         KeyNode back = key("/k", "old", 9);
-        EditState conflict = saving.next(new Input.Refused()).next(new Input.Read(NEWER));
+        EditState conflict = saving.next(LEASED_CONFLICT).next(new Input.Read(NEWER));
         assertThat(conflict.next(new Input.ServerChanged(back)))
                 .isEqualTo(new Editing(back, Bytes.of("mine"), SAME, new Note.Renewed()));
     }
@@ -263,12 +266,12 @@ class EditStateTest {
         EditState shown = new EditState.Viewing(same, Remark.ALREADY_SO);
         assertThat(typed.next(new Input.ServerChanged(same)).next(new Input.Save()))
                 .isEqualTo(shown);
-        assertThat(saving.next(new Input.Refused()).next(new Input.Read(same))).isEqualTo(shown);
+        assertThat(saving.next(LEASED_CONFLICT).next(new Input.Read(same))).isEqualTo(shown);
     }
 
     @Test
     void whatIsMergedIsSavedOverWhatWasPutIntoIt() {
-        EditState conflict = saving.next(new Input.Refused()).next(new Input.Read(NEWER));
+        EditState conflict = saving.next(LEASED_CONFLICT).next(new Input.Read(NEWER));
         EditState merged = conflict.next(new Input.Merged(Bytes.of("both"), NEWER));
         assertThat(merged).isEqualTo(new Editing(NEWER, Bytes.of("both"), SAME, NONE));
         assertThat(merged.next(new Input.Save())).isEqualTo(new EditState.Saving(NEWER, Bytes.of("both"), SAME));
@@ -286,5 +289,29 @@ class EditStateTest {
         assertThat(conflict.next(new Input.ServerRemoved(Key.of("/k"), 9, Removal.DELETED))
                         .next(new Input.Merged(Bytes.of("both"), NEWER)))
                 .isEqualTo(new Editing(NEWER, Bytes.of("both"), new Theirs.Removed(9, Removal.DELETED), NONE));
+    }
+
+    @Test
+    void conflictWithoutLeaseGivesSameStateAsRead() {
+        EditState comparing = saving.next(LEASED_CONFLICT);
+        for (KeyNode current : List.of(NEWER, key("/k", "old", 8), key("/k", "mine", 8))) {
+            assertThat(saving.next(conflict(current))).isEqualTo(comparing.next(new Input.Read(current)));
+        }
+        assertThat(saving.next(new Input.Written(new WriteOutcome.Conflict(BASE.key(), Optional.empty()))))
+                .isEqualTo(comparing.next(new Input.NotThere(BASE.key())));
+    }
+
+    @Test
+    void conflictOlderThanWatchEventNeedsRead() {
+        assertThat(saving.next(new Input.ServerChanged(key("/k", "newest", 9))).next(conflict(NEWER)))
+                .isInstanceOf(EditState.Comparing.class);
+    }
+
+    private static Input applied(KeyNode node) {
+        return new Input.Written(new WriteOutcome.Applied(new Event(Action.SET, node, Optional.empty())));
+    }
+
+    private static Input conflict(KeyNode current) {
+        return new Input.Written(new WriteOutcome.Conflict(current.key(), Optional.of(current)));
     }
 }

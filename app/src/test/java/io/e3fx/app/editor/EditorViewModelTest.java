@@ -7,12 +7,14 @@ import io.e3fx.app.fx.FxMailbox;
 import io.e3fx.app.keys.KeyNodes;
 import io.e3fx.app.session.KitKeys;
 import io.e3fx.app.session.WatchUpdate;
+import io.e3fx.app.v2.ConflictText;
 import io.e3fx.launcher.client.ApiVersion;
 import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
 import io.e3fx.testkit.SentRequest;
 import io.e3fx.testkit.TestKit;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -250,5 +252,62 @@ class EditorViewModelTest {
         editor.useMerged(Bytes.of("mine\nb\ntheirs\n"), keys.node("/k").orElseThrow());
         editor.save();
         assertThat(keys.value("/k")).contains("mine\nb\ntheirs\n");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void conflictNeedsNoRead(ApiVersion api) {
+        keys.use(api);
+        draft("/k");
+        keys.put("/k", "theirs");
+        keys.takeReads();
+        editor.save();
+        assertThat(editing().theirs())
+                .isEqualTo(new EditState.Theirs.Changed(keys.node("/k").orElseThrow()));
+        assertThat(keys.takeReads()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void conflictKeepsTtlOfOtherVersion(ApiVersion api) {
+        keys.use(api);
+        draft("/k");
+        keys.put("/k", "theirs", Duration.ofSeconds(60));
+        editor.save();
+        editor.takeTheirs();
+        assertThat(editor.stateProperty().get().shown().flatMap(KeyNode::expiration))
+                .isPresent();
+    }
+
+    @Test
+    void v2SaveNamesFirstMissingDirectory() {
+        keys.use(ApiVersion.V2);
+        draft("/d/k");
+        keys.deleteTree("/d");
+        editor.save();
+        assertThat(editing().note())
+                .isEqualTo(new EditState.Note.GuardFailed(new ConflictText("problem.100", Key.of("/d"))));
+    }
+
+    @Test
+    void v2RecreateReportsExistingKey() {
+        keys.use(ApiVersion.V2);
+        draft("/k");
+        editor.accept(List.of(new WatchUpdate.Changed(keys.delete("/k"))));
+        keys.put("/k", "theirs");
+        editor.createAgain();
+        assertThat(editing().note())
+                .isEqualTo(new EditState.Note.GuardFailed(new ConflictText("problem.105", Key.of("/k"))));
+    }
+
+    private void draft(String key) {
+        keys.put(key, "old");
+        editor.choose(Optional.of(Key.of(key)));
+        editor.edit();
+        editor.type(Bytes.of("mine"));
+    }
+
+    private EditState.Editing editing() {
+        return (EditState.Editing) editor.stateProperty().get();
     }
 }

@@ -7,14 +7,16 @@ import io.e3fx.app.editor.TtlViewModel.Outcome;
 import io.e3fx.app.fx.Background;
 import io.e3fx.app.fx.FxMailbox;
 import io.e3fx.app.session.KitKeys;
-import io.e3fx.app.session.WriteResult;
+import io.e3fx.app.v2.ConflictText;
 import io.e3fx.launcher.client.ApiVersion;
 import io.e3fx.launcher.client.Bytes;
-import io.e3fx.launcher.client.Condition;
+import io.e3fx.launcher.client.Guard;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
 import io.e3fx.launcher.client.Ttl;
 import io.e3fx.launcher.client.Write;
+import io.e3fx.launcher.client.WriteOutcome;
+import io.e3fx.launcher.client.v2.DirectoryWrite;
 import io.e3fx.testkit.TestKit;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -48,8 +50,8 @@ class TtlViewModelTest {
         KeyNode node = show("/k", Ttl.NONE);
         model.set(Duration.ofSeconds(60), Notice.TELL);
         assertThat(last())
-                .isEqualTo(new Write.Swap(
-                        Key.of("/k"), Bytes.of("v"), new Ttl.Seconds(60), Condition.prevIndex(node.modRevision())));
+                .isEqualTo(new Write.Put(
+                        Key.of("/k"), Bytes.of("v"), new Ttl.Seconds(60), Guard.modRevision(node.modRevision())));
         assertThat(model.outcomeProperty().get()).isEqualTo(new Outcome.Fine());
     }
 
@@ -60,8 +62,7 @@ class TtlViewModelTest {
         kit.clock().advance(Duration.ofSeconds(20));
         model.extend(Duration.ofSeconds(30), Notice.QUIET);
         assertThat(last())
-                .isEqualTo(new Write.Refresh(
-                        Key.of("/k"), new Ttl.Seconds(70), Optional.of(Condition.prevIndex(node.modRevision()))));
+                .isEqualTo(new Write.SetTtl(Key.of("/k"), new Ttl.Seconds(70), Guard.modRevision(node.modRevision())));
     }
 
     @Test
@@ -70,8 +71,7 @@ class TtlViewModelTest {
         KeyNode node = show("/k", new Ttl.Seconds(60));
         model.remove();
         assertThat(last())
-                .isEqualTo(
-                        new Write.Swap(Key.of("/k"), Bytes.of("v"), Ttl.NONE, Condition.prevIndex(node.modRevision())));
+                .isEqualTo(new Write.Put(Key.of("/k"), Bytes.of("v"), Ttl.NONE, Guard.modRevision(node.modRevision())));
     }
 
     @Test
@@ -80,11 +80,11 @@ class TtlViewModelTest {
         keys.mkdir("/d");
         model.show(keys.node("/d").orElseThrow());
         model.set(Duration.ofSeconds(60), Notice.TELL);
-        assertThat(last()).isEqualTo(new Write.UpdateDirectory(Key.of("/d"), new Ttl.Seconds(60)));
+        assertThat(last()).isEqualTo(new DirectoryWrite.Update(Key.of("/d"), new Ttl.Seconds(60)));
         model.set(Duration.ofSeconds(5), Notice.QUIET);
-        assertThat(last()).isEqualTo(new Write.Refresh(Key.of("/d"), new Ttl.Seconds(5), Optional.empty()));
+        assertThat(last()).isEqualTo(new Write.SetTtl(Key.of("/d"), new Ttl.Seconds(5), Guard.NONE));
         model.remove();
-        assertThat(last()).isEqualTo(new Write.UpdateDirectory(Key.of("/d"), Ttl.NONE));
+        assertThat(last()).isEqualTo(new DirectoryWrite.Update(Key.of("/d"), Ttl.NONE));
     }
 
     @ParameterizedTest
@@ -97,9 +97,23 @@ class TtlViewModelTest {
         assertThat(model.outcomeProperty().get())
                 .isInstanceOfSatisfying(
                         Outcome.Wrong.class,
-                        wrong -> assertThat(wrong.result()).isInstanceOf(WriteResult.Conflict.class));
+                        wrong -> assertThat(wrong.result()).isInstanceOf(WriteOutcome.Conflict.class));
         assertThat(reads).hasValue(1);
         assertThat(keys.node("/k").flatMap(KeyNode::ttl)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void reportsMissingKeyAsNotFoundOnlyInV2(ApiVersion api) {
+        keys.use(api);
+        show("/k", Ttl.NONE);
+        keys.delete("/k");
+        model.set(Duration.ofSeconds(60), Notice.TELL);
+        assertThat(model.outcomeProperty().get())
+                .isEqualTo(new Outcome.Wrong(
+                        new WriteOutcome.Conflict(Key.of("/k"), Optional.empty()),
+                        Optional.of(new ConflictText("problem.100", Key.of("/k")))
+                                .filter(_ -> api == ApiVersion.V2)));
     }
 
     @Test
@@ -112,7 +126,7 @@ class TtlViewModelTest {
         model.remove();
         assertThat(keys.takeWrites()).isEmpty();
         model.set(Duration.ofSeconds(60), Notice.QUIET);
-        assertThat(last()).isInstanceOf(Write.Refresh.class);
+        assertThat(last()).isInstanceOf(Write.SetTtl.class);
     }
 
     @Test
@@ -136,11 +150,11 @@ class TtlViewModelTest {
         assertThat(keys.takeWrites()).isEmpty();
         assertThat(unconfirmed).hasSize(4);
         unconfirmed.getFirst().run();
-        assertThat(((Write.Refresh) last()).ttl()).isEqualTo(new Ttl.Seconds(160));
+        assertThat(((Write.SetTtl) last()).ttl()).isEqualTo(new Ttl.Seconds(160));
     }
 
     private KeyNode show(String key, Ttl ttl) {
-        keys.write(new Write.Create(Key.of(key), Bytes.of("v"), ttl));
+        keys.write(Write.create(Key.of(key), Bytes.of("v"), ttl));
         KeyNode node = keys.node(key).orElseThrow();
         model.show(node);
         return node;

@@ -3,13 +3,14 @@ package io.e3fx.app.exchange;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.exchange.DifferencesViewModel.State;
-import io.e3fx.app.exchange.KeyDifference.Kind;
 import io.e3fx.app.fx.Background;
 import io.e3fx.app.fx.FxMailbox;
 import io.e3fx.app.fx.Texts;
-import io.e3fx.app.operations.OperationLimits;
-import io.e3fx.app.operations.Transfer;
 import io.e3fx.app.session.KitKeys;
+import io.e3fx.keyspace.plan.KeyDifference.Kind;
+import io.e3fx.keyspace.plan.OperationLimits;
+import io.e3fx.keyspace.plan.Planner;
+import io.e3fx.keyspace.plan.Transfer;
 import io.e3fx.launcher.client.ApiVersion;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.testkit.TestKit;
@@ -28,14 +29,9 @@ class DifferencesViewModelTest {
             new DifferencesViewModel(new Background(Runnable::run, new FxMailbox(kit.clock(), Runnable::run)));
 
     private void look() {
-        DifferenceSurvey survey = new DifferenceSurvey(here, here.access(), OperationLimits.defaults(), kit.clock());
-        model.look(() -> survey.ofDirectory(
-                there,
-                Transfer.Kind.TAKE_OVER,
-                new Transfer.Route(Key.ROOT, Key.ROOT),
-                DifferenceSurvey.Scope.BOTH,
-                () -> false,
-                _ -> {}));
+        Planner planner = new Planner(here, OperationLimits.defaults(), kit.clock());
+        model.look(() -> planner.compareDirectory(
+                there, Transfer.Kind.TAKE_OVER, new Transfer.Route(Key.ROOT, Key.ROOT), Planner.Scope.BOTH));
     }
 
     @Test
@@ -50,14 +46,14 @@ class DifferencesViewModelTest {
                 .extracting(row -> row.difference().kind())
                 .containsExactly(Kind.NEW, Kind.ONLY_HERE, Kind.SAME);
         assertThat(model.selectedProperty().get().planned(Texts.load())).isEqualTo("Create 1 key");
-        assertThat(model.run().orElseThrow().removed()).isEmpty();
+        assertThat(model.plan().orElseThrow().deletes()).isEmpty();
         model.chooseAll(true);
         assertThat(model.selectedProperty().get().planned(Texts.load())).isEqualTo("Create 1 key, delete 1 key");
-        assertThat(model.run().orElseThrow().tally())
+        assertThat(model.plan().orElseThrow().tally())
                 .isEqualTo(model.selectedProperty().get());
-        assertThat(model.run().orElseThrow().removed()).hasSize(1);
+        assertThat(model.plan().orElseThrow().deletes()).hasSize(1);
         model.chooseAll(false);
-        assertThat(model.run()).isEmpty();
+        assertThat(model.plan()).isEmpty();
     }
 
     @Test
@@ -65,7 +61,7 @@ class DifferencesViewModelTest {
         there.put("/new", "1");
         look();
         model.forget();
-        assertThat(model.run()).isEmpty();
+        assertThat(model.plan()).isEmpty();
         assertThat(model.stateProperty().get()).isInstanceOf(State.Nothing.class);
     }
 }

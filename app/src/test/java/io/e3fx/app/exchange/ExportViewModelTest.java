@@ -1,36 +1,35 @@
 package io.e3fx.app.exchange;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import io.e3fx.app.exchange.ExportViewModel.State;
 import io.e3fx.app.exchange.ExportViewModel.Written;
 import io.e3fx.app.fx.Background;
 import io.e3fx.app.fx.FxMailbox;
-import io.e3fx.app.session.KeyAccess;
-import io.e3fx.app.session.KeyScan;
 import io.e3fx.app.session.KitKeys;
-import io.e3fx.app.session.ReadResult;
-import io.e3fx.app.session.WriteResult;
+import io.e3fx.app.session.UnsupportedKeys;
+import io.e3fx.keyspace.formats.FileFormat;
+import io.e3fx.keyspace.formats.FileLimits;
+import io.e3fx.keyspace.formats.Loss;
+import io.e3fx.keyspace.formats.Losses;
 import io.e3fx.launcher.client.ApiVersion;
 import io.e3fx.launcher.client.Bytes;
+import io.e3fx.launcher.client.EtcdException;
 import io.e3fx.launcher.client.Key;
-import io.e3fx.launcher.client.KeyNode;
+import io.e3fx.launcher.client.KeyAccess;
 import io.e3fx.launcher.client.Listing;
-import io.e3fx.launcher.client.Write;
+import io.e3fx.launcher.client.Scan;
+import io.e3fx.launcher.client.v2.DirectoryWalk;
 import io.e3fx.testkit.TestKit;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 /** The preview of an export, and the file that it writes. */
 class ExportViewModelTest {
@@ -39,14 +38,14 @@ class ExportViewModelTest {
     private final TestKit kit = new TestKit();
 
     private final KitKeys keys = new KitKeys(kit, ApiVersion.V3);
-    private ExportViewModel model = model(keys.scan());
+    private ExportViewModel model = model(keys);
 
     @TempDir
     Path home;
 
-    private ExportViewModel model(KeyScan scan) {
+    private ExportViewModel model(KeyAccess source) {
         return new ExportViewModel(
-                scan.selections(), '/', new Background(Runnable::run, new FxMailbox(kit.clock(), Runnable::run)));
+                source, '/', new Background(Runnable::run, new FxMailbox(kit.clock(), Runnable::run)));
     }
 
     private State.Ready ready() {
@@ -63,7 +62,7 @@ class ExportViewModelTest {
     @Test
     void namesAreRelativeToDirectory() throws Exception {
         keys.use(ApiVersion.V2);
-        model = model(keys.scan());
+        model = model(keys);
         keys.put("/app/db/host", "h");
         keys.put("/app/port", "1");
         keys.mkdir("/app/empty");
@@ -138,40 +137,23 @@ class ExportViewModelTest {
         assertThat(states).contains(new State.Reading(1000), new State.Writing(1000, count));
     }
 
-    @ParameterizedTest
-    @EnumSource
-    void aCancelledWriteLeavesTheTargetAsItWas(FileFormat format) throws Exception {
-        Path file = Files.writeString(home.resolve("old"), "before");
-        Export export = Exports.of(List.of(new FileEntry("a", "1"), new FileEntry("b", "2")), format);
-        Path place = format == FileFormat.FOLDER ? home.resolve("new") : file;
-        try {
-            assertThatIOException()
-                    .isThrownBy(() ->
-                            export.write(place, _ -> Thread.currentThread().interrupt()));
-        } finally {
-            var _ = Thread.interrupted();
-        }
-        assertThat(file).hasContent("before");
-        assertThat(home.toFile().list()).containsExactly("old");
-    }
-
     @Test
     void keysThatASecondMemberSendsAgainAreWrittenOnce() {
         keys.use(ApiVersion.V2);
         keys.put("/app/a", "1");
-        KeyAccess listingTwice = new KeyAccess() {
+        KeyAccess listingTwice = new UnsupportedKeys() {
             @Override
-            public ReadResult list(Key directory, Listing listing) {
+            public Lookup list(Key directory, Listing listing) throws EtcdException, InterruptedException {
                 var _ = keys.list(directory, listing);
                 return keys.list(directory, listing);
             }
 
             @Override
-            public WriteResult write(Write write) {
-                throw new AssertionError();
+            public Scan.Coverage scan(Scan scan, Scan.Sink sink) throws EtcdException, InterruptedException {
+                return new DirectoryWalk(this).read(scan, sink);
             }
         };
-        ExportViewModel retried = model(new KeyScan(listingTwice, Optional.empty()));
+        ExportViewModel retried = model(listingTwice);
         retried.formatProperty().set(FileFormat.ENV);
         retried.read(List.of(Key.of("/app")));
         assertThat(retried.stateProperty().get())
@@ -182,23 +164,5 @@ class ExportViewModelTest {
     void aMissingKeyIsReported() {
         model.read(List.of(Key.of("/none")));
         assertThat(model.stateProperty().get()).isInstanceOf(State.Unread.class);
-    }
-
-    @Test
-    void anExportWarnsOfALeaseWhoseTtlIsUnknown() {
-        try (ExportSource source = new ExportSource(List.of(Key.ROOT), '/', true, _ -> {})) {
-            source.key(new KeyNode(
-                    Key.of("/a"),
-                    Optional.of(Bytes.of("v")),
-                    false,
-                    Optional.empty(),
-                    Optional.empty(),
-                    List.of(),
-                    1,
-                    1,
-                    7,
-                    1));
-            assertThat(source.losses().names()).containsEntry(Loss.TIME, List.of("/a"));
-        }
     }
 }

@@ -2,6 +2,10 @@ package io.e3fx.app.formats;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.e3fx.keyspace.syntax.Format;
+import io.e3fx.keyspace.syntax.FormatCheck;
+import io.e3fx.keyspace.syntax.Formats;
+import io.e3fx.keyspace.syntax.Reformatted;
 import io.e3fx.launcher.client.Bytes;
 import java.util.ArrayList;
 import java.util.List;

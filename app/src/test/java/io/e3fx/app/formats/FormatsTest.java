@@ -2,6 +2,11 @@ package io.e3fx.app.formats;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.e3fx.keyspace.syntax.Format;
+import io.e3fx.keyspace.syntax.FormatCheck;
+import io.e3fx.keyspace.syntax.Formats;
+import io.e3fx.keyspace.syntax.Reformatted;
+import io.e3fx.keyspace.syntax.Token;
 import io.e3fx.launcher.client.Bytes;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;

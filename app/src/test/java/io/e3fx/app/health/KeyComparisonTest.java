@@ -9,11 +9,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.e3fx.app.session.FakeMaintenance;
 import io.e3fx.app.session.MemberReads.Replica;
 import io.e3fx.app.session.MemberView;
-import io.e3fx.app.session.Problem;
-import io.e3fx.app.session.Result;
 import io.e3fx.launcher.client.Bytes;
+import io.e3fx.launcher.client.ClientException;
+import io.e3fx.launcher.client.EtcdException.Reason;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
+import io.e3fx.launcher.client.Retries;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
@@ -51,18 +52,21 @@ class KeyComparisonTest {
 
     @Test
     void aFailedReadIsNotAMissingKey() throws InterruptedException {
-        assertThat(verdicts(List.of(has("a", 5, 5), new Result.Failed<>(new Problem.Unreachable("")))))
+        assertThat(verdicts(List.of(has("a", 5, 5), () -> {
+                    throw new ClientException(Reason.UNREACHABLE, "");
+                })))
                 .containsExactly(NEWEST, UNREADABLE);
     }
 
-    private static List<KeyComparison.Verdict> verdicts(List<Result<Replica>> responses) throws InterruptedException {
-        Iterator<Result<Replica>> next = responses.iterator();
-        return KeyComparison.compare(MEMBERS, _ -> next.next()).stream()
+    private static List<KeyComparison.Verdict> verdicts(List<Retries.Call<Replica>> responses)
+            throws InterruptedException {
+        Iterator<Retries.Call<Replica>> next = responses.iterator();
+        return KeyComparison.compare(MEMBERS, _ -> next.next().call()).stream()
                 .map(KeyComparison.Column::verdict)
                 .toList();
     }
 
-    private static Result<Replica> has(String value, long modRevision, long storeRevision) {
+    private static Retries.Call<Replica> has(String value, long modRevision, long storeRevision) {
         KeyNode node = new KeyNode(
                 Key.of("/k"),
                 Optional.of(Bytes.of(value)),
@@ -72,10 +76,10 @@ class KeyComparisonTest {
                 List.of(),
                 modRevision,
                 1);
-        return new Result.Done<>(new Replica(Optional.of(node), storeRevision));
+        return () -> new Replica(Optional.of(node), storeRevision);
     }
 
-    private static Result<Replica> lacks(long storeRevision) {
-        return new Result.Done<>(new Replica(Optional.empty(), storeRevision));
+    private static Retries.Call<Replica> lacks(long storeRevision) {
+        return () -> new Replica(Optional.empty(), storeRevision);
     }
 }

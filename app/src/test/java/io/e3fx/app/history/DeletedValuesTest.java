@@ -1,18 +1,21 @@
 package io.e3fx.app.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.e3fx.app.session.Deletion.DeletedKey;
 import io.e3fx.app.session.KitKeys;
-import io.e3fx.app.session.Problem;
 import io.e3fx.launcher.client.ApiVersion;
-import io.e3fx.launcher.client.ErrorCode;
+import io.e3fx.launcher.client.EtcdException;
+import io.e3fx.launcher.client.EtcdException.Reason;
 import io.e3fx.launcher.client.Key;
+import io.e3fx.launcher.client.KeyNode;
 import io.e3fx.testkit.TestKit;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
@@ -29,8 +32,10 @@ class DeletedValuesTest {
         keys.delete("/a");
         keys.put("/b", "b2");
         keys.delete("/b");
-        DeletedValues.Read read = (DeletedValues.Read) read(List.of(deleted("/b", 5, 2), deleted("/a", 3, 2)));
-        assertThat(read.nodes()).map(node -> node.value().orElseThrow().text()).containsExactly("b2", "a1");
+        var read = read(List.of(deleted("/b", 5, 2), deleted("/a", 3, 2)));
+        assertThat(read.orElseThrow())
+                .map(node -> node.value().orElseThrow().text())
+                .containsExactly("b2", "a1");
     }
 
     @Test
@@ -43,7 +48,7 @@ class DeletedValuesTest {
         }
         keys.putAll(entries);
         keys.cluster().deletePrefix("/");
-        assertThat(read(deleted)).isInstanceOf(DeletedValues.Read.class);
+        assertThat(read(deleted)).isPresent();
         assertThat(ValueReads.take(keys.traffic(), "/")).containsExactly("128@2", "2@2", "1@2", "2@2");
     }
 
@@ -52,14 +57,15 @@ class DeletedValuesTest {
         keys.putAll(Map.of("/a", "1", "/b", "1"));
         keys.delete("/a");
         keys.delete("/b");
-        assertThat(read(List.of(deleted("/a", 3, 1), deleted("/c", 3, 1)))).isEqualTo(new DeletedValues.Incomplete());
+        assertThat(read(List.of(deleted("/a", 3, 1), deleted("/c", 3, 1)))).isEmpty();
         keys.cluster().compact(3);
-        assertThat(read(List.of(deleted("/b", 4, 1), deleted("/a", 3, 1))))
-                .matches(result -> result instanceof DeletedValues.Failed(Problem.Refused(var error))
-                        && error.is(ErrorCode.EVENT_INDEX_CLEARED));
+        assertThatThrownBy(() -> read(List.of(deleted("/b", 4, 1), deleted("/a", 3, 1))))
+                .isInstanceOfSatisfying(
+                        EtcdException.class,
+                        failure -> assertThat(failure.reason()).isEqualTo(Reason.COMPACTED));
     }
 
-    private DeletedValues read(List<DeletedKey> deleted) throws InterruptedException {
+    private Optional<List<KeyNode>> read(List<DeletedKey> deleted) throws EtcdException, InterruptedException {
         return DeletedValues.read(keys.pastRevisions(), deleted, _ -> {});
     }
 

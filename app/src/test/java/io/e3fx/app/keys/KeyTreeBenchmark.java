@@ -9,17 +9,13 @@ import io.e3fx.app.fx.FxBatch;
 import io.e3fx.app.fx.FxExtension;
 import io.e3fx.app.fx.FxMailbox;
 import io.e3fx.app.fx.Texts;
-import io.e3fx.app.session.KeyAccess;
-import io.e3fx.app.session.ReadResult;
+import io.e3fx.app.session.UnsupportedKeys;
 import io.e3fx.app.session.WatchUpdate;
-import io.e3fx.app.session.WriteResult;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
 import io.e3fx.launcher.client.Listing;
 import io.e3fx.launcher.client.Scheduler;
-import io.e3fx.launcher.client.Write;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
@@ -249,13 +245,13 @@ class KeyTreeBenchmark {
     }
 
     /** Generates one or more directories of {@code count} keys each. */
-    private static final class MadeUp implements KeyAccess {
+    private static final class MadeUp extends UnsupportedKeys {
         private volatile int count;
         private volatile int directories;
         private volatile boolean hasValues = true;
 
         @Override
-        public ReadResult list(Key directory, Listing listing) {
+        public Lookup list(Key directory, Listing listing) {
             listing.begin();
             if (directory.equals(Key.ROOT)) {
                 children().forEach(listing::child);
@@ -267,7 +263,7 @@ class KeyTreeBenchmark {
                     listing.received(number * 120L);
                 }
             }
-            return new ReadResult.Found(KeyNodes.directory(directory.toString(), 1), 1);
+            return new Lookup(Optional.of(KeyNodes.directory(directory.toString(), 1)), 1);
         }
 
         private static KeyNode withoutValue(KeyNode key) {
@@ -289,8 +285,8 @@ class KeyTreeBenchmark {
         }
 
         @Override
-        public WriteResult write(Write write) {
-            throw new UnsupportedOperationException(write + " at " + Instant.now());
+        public List<KeyNode> readAll(List<Key> keys) {
+            return List.of();
         }
     }
 

@@ -9,6 +9,7 @@ import io.e3fx.app.session.WatchUpdate;
 import io.e3fx.launcher.client.ApiVersion;
 import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.Endpoint;
+import io.e3fx.launcher.client.Guard;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.Ttl;
 import io.e3fx.launcher.client.Write;
@@ -304,10 +305,10 @@ class KeyTreeViewModelTest {
     @Test
     void rereadsRefreshedKeyWheneverOverdue() {
         keys.use(ApiVersion.V2);
-        keys.write(new Write.Set(Key.of("/kept"), Bytes.of("v"), new Ttl.Seconds(5)));
+        keys.write(Write.put(Key.of("/kept"), Bytes.of("v"), new Ttl.Seconds(5)));
         model.open(Key.ROOT);
         for (int end = 10; end <= 20; end += 5) {
-            keys.write(new Write.Refresh(Key.of("/kept"), new Ttl.Seconds(end), Optional.empty()));
+            keys.write(new Write.SetTtl(Key.of("/kept"), new Ttl.Seconds(end), Guard.PRESENT));
             model.tick(kit.clock().instant().plusSeconds(end - 2));
             assertThat(model.treeProperty()
                             .get()

@@ -4,17 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.fx.Background;
 import io.e3fx.app.fx.FxMailbox;
-import io.e3fx.app.session.KeyAccess;
-import io.e3fx.app.session.Problem;
-import io.e3fx.app.session.ReadResult;
-import io.e3fx.app.session.Result;
-import io.e3fx.app.session.WriteResult;
+import io.e3fx.app.session.UnsupportedKeys;
 import io.e3fx.launcher.client.Bytes;
+import io.e3fx.launcher.client.ClientException;
+import io.e3fx.launcher.client.EtcdException;
+import io.e3fx.launcher.client.EtcdException.Reason;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
-import io.e3fx.launcher.client.Listing;
 import io.e3fx.launcher.client.Scheduler;
-import io.e3fx.launcher.client.Write;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -40,7 +37,7 @@ class RowPreviewsTest {
     private final Queue<Runnable> paused = new ArrayDeque<>();
     private final List<Key> directories = new ArrayList<>();
     private final RowPreviews previews = new RowPreviews(
-            new Cluster(),
+            new TreeSource(new Cluster()),
             new Background(responses::add, new FxMailbox(Scheduler.SYSTEM, Runnable::run)),
             paused::add,
             entry -> directories.add(entry.key()));
@@ -212,31 +209,24 @@ class RowPreviewsTest {
         }
     }
 
-    private final class Cluster implements KeyAccess {
+    private final class Cluster extends UnsupportedKeys {
         @Override
-        public Result<List<KeyNode>> readAll(List<Key> keys) {
+        public List<KeyNode> readAll(List<Key> keys) throws EtcdException {
             valueRequests.add(keys);
             return result(keys.stream().map(stored).toList());
         }
 
         @Override
-        public Result<Optional<Instant>> leaseExpiration(long lease) {
+        public Optional<Instant> leaseExpiration(long lease) throws EtcdException {
             ttlRequests.add(lease);
             return result(Optional.of(now.plusSeconds(TTL_SECONDS)));
         }
 
-        private <T> Result<T> result(T value) {
-            return isDown ? new Result.Failed<>(new Problem.Unreachable("down")) : new Result.Done<>(value);
-        }
-
-        @Override
-        public ReadResult list(Key directory, Listing listing) {
-            throw new AssertionError();
-        }
-
-        @Override
-        public WriteResult write(Write write) {
-            throw new AssertionError();
+        private <T> T result(T value) throws EtcdException {
+            if (isDown) {
+                throw new ClientException(Reason.UNREACHABLE, "down");
+            }
+            return value;
         }
     }
 }

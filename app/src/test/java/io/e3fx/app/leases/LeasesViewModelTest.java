@@ -6,7 +6,6 @@ import io.e3fx.app.fx.Background;
 import io.e3fx.app.fx.FxMailbox;
 import io.e3fx.app.session.ClusterLeases;
 import io.e3fx.app.session.FakeLeases;
-import io.e3fx.app.session.Result;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.Lease;
 import io.e3fx.launcher.client.Scheduler;
@@ -86,18 +85,18 @@ class LeasesViewModelTest {
         Lease shown = model.listedProperty().get().orElseThrow().leases().getFirst();
         cluster.put(7, START.plusSeconds(60), "/a", "/b");
         List<Optional<Lease>> answers = new ArrayList<>();
-        model.revoke(shown, result -> answers.add(value(result)));
+        model.revoke(shown, answers::add, failure -> {
+            throw new AssertionError(failure);
+        });
         work();
         assertThat(answers.getFirst().orElseThrow().keys()).containsExactly(Key.of("/a"), Key.of("/b"));
         assertThat(listed()).containsExactly(7L);
-        model.revoke(answers.removeFirst().orElseThrow(), result -> answers.add(value(result)));
+        model.revoke(answers.removeFirst().orElseThrow(), answers::add, failure -> {
+            throw new AssertionError(failure);
+        });
         work();
         assertThat(answers).containsExactly(Optional.empty());
         assertThat(listed()).isEmpty();
-    }
-
-    private static Optional<Lease> value(Result<Optional<Lease>> result) {
-        return ((Result.Done<Optional<Lease>>) result).value();
     }
 
     private List<Long> listed() {

@@ -1,17 +1,17 @@
 package io.e3fx.app.operations;
 
 import io.e3fx.app.awkward.ReportedFailure;
-import io.e3fx.app.session.KeyAccess;
+import io.e3fx.launcher.client.EtcdException;
 import io.e3fx.launcher.client.Key;
+import io.e3fx.launcher.client.KeyAccess;
 
 /** Counts keys as the delete dialog does, for tests in other packages. */
 public final class CountDriver {
 
     private CountDriver() {}
 
-    public static int count(KeyAccess keys, Key directory, long revision) {
-        return ReportedFailure.require(
-                        DirectoryCount.Exact.class, DirectoryCount.of(keys, directory, revision, () -> false))
+    public static int count(KeyAccess keys, Key directory, long revision) throws EtcdException, InterruptedException {
+        return ReportedFailure.require(DirectoryCount.Exact.class, DirectoryCount.of(keys, directory, revision))
                 .keys();
     }
 }

@@ -3,7 +3,6 @@ package io.e3fx.app.operations;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.LayoutCheck;
-import io.e3fx.app.changes.KeyTally;
 import io.e3fx.app.editor.Drafts;
 import io.e3fx.app.fx.Background;
 import io.e3fx.app.fx.FxExtension;
@@ -12,10 +11,10 @@ import io.e3fx.app.fx.Texts;
 import io.e3fx.app.page.PageContext;
 import io.e3fx.app.session.KitKeys;
 import io.e3fx.app.session.ProblemTexts;
-import io.e3fx.app.session.Result;
 import io.e3fx.app.shell.Settings;
 import io.e3fx.app.shell.Theme;
 import io.e3fx.app.value.ValueChoices;
+import io.e3fx.keyspace.task.KeyTally;
 import io.e3fx.launcher.client.ApiVersion;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
@@ -145,8 +144,8 @@ class DialogsTest {
         public void deleted(KeyNode key) {}
 
         @Override
-        public Result<OptionalLong> revision() {
-            return new Result.Done<>(current);
+        public OptionalLong revision() {
+            return current;
         }
 
         @Override

@@ -29,11 +29,11 @@ class DirectoryCountTest {
                 .with(ApiVersion.V3)
                 .as(user, Accounts.UNKNOWN);
         try (Session session = new Session(access, _ -> {}, _ -> {}, _ -> {})) {
-            assertThat(DirectoryCount.of(session.keys(), Key.of("/d"), Long.MAX_VALUE, () -> false))
+            assertThat(DirectoryCount.of(session.keys(), Key.of("/d"), Long.MAX_VALUE))
                     .isInstanceOfSatisfying(
                             DirectoryCount.PartlyUnreadable.class,
                             count -> assertThat(count.first()).hasToString("[/d/, /d/own/)"));
-            assertThat(DirectoryCount.of(session.keys(), Key.of("/d/own"), Long.MAX_VALUE, () -> false))
+            assertThat(DirectoryCount.of(session.keys(), Key.of("/d/own"), Long.MAX_VALUE))
                     .isEqualTo(new DirectoryCount.Exact(1, 0, true));
         }
     }

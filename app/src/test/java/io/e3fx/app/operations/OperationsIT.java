@@ -1,39 +1,46 @@
 package io.e3fx.app.operations;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 import io.e3fx.app.CuttableProxy;
 import io.e3fx.app.OneMember;
 import io.e3fx.app.changes.ChangesViewModel;
-import io.e3fx.app.changes.Job;
-import io.e3fx.app.changes.Journal;
-import io.e3fx.app.changes.JournalEntry;
-import io.e3fx.app.changes.KeyTally;
-import io.e3fx.app.changes.TaskFailure;
-import io.e3fx.app.changes.TaskLabel;
-import io.e3fx.app.changes.TaskReport;
 import io.e3fx.app.changes.TasksViewModel;
 import io.e3fx.app.fx.Background;
 import io.e3fx.app.fx.FxMailbox;
-import io.e3fx.app.operations.Transfer.Kind;
 import io.e3fx.app.session.ClusterAccess;
-import io.e3fx.app.session.KeyAccess;
-import io.e3fx.app.session.Problem;
-import io.e3fx.app.session.ReadResult;
 import io.e3fx.app.session.Session;
-import io.e3fx.app.session.Subtree;
-import io.e3fx.app.session.SubtreeReader;
-import io.e3fx.app.session.WriteResult;
+import io.e3fx.keyspace.plan.OnExisting;
+import io.e3fx.keyspace.plan.OperationLimits;
+import io.e3fx.keyspace.plan.Plan;
+import io.e3fx.keyspace.plan.PlanRun;
+import io.e3fx.keyspace.plan.Planner;
+import io.e3fx.keyspace.plan.Transfer;
+import io.e3fx.keyspace.plan.Transfer.Kind;
+import io.e3fx.keyspace.plan.TtlRun;
+import io.e3fx.keyspace.task.Job;
+import io.e3fx.keyspace.task.KeyTally;
+import io.e3fx.keyspace.task.TaskFailure;
+import io.e3fx.keyspace.task.TaskLabel;
+import io.e3fx.keyspace.task.TaskReport;
+import io.e3fx.keyspace.undo.Journal;
+import io.e3fx.keyspace.undo.JournalEntry;
 import io.e3fx.launcher.client.ApiVersion;
 import io.e3fx.launcher.client.Bytes;
-import io.e3fx.launcher.client.Condition;
 import io.e3fx.launcher.client.Endpoint;
+import io.e3fx.launcher.client.EtcdException;
+import io.e3fx.launcher.client.Guard;
 import io.e3fx.launcher.client.Key;
+import io.e3fx.launcher.client.KeyAccess;
 import io.e3fx.launcher.client.KeyNode;
 import io.e3fx.launcher.client.Scheduler;
+import io.e3fx.launcher.client.Subtree;
 import io.e3fx.launcher.client.Ttl;
 import io.e3fx.launcher.client.Watch;
 import io.e3fx.launcher.client.Write;
+import io.e3fx.launcher.client.WriteOutcome;
+import io.e3fx.launcher.client.v2.DirectoryWrite;
 import io.e3fx.launcher.client.v2.V2Client;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -43,6 +50,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -82,7 +90,7 @@ abstract class OperationsIT {
         use(ApiVersion.V2);
         other = new V2Client(endpoints);
         Instant deadline = clock.instant().plusSeconds(30);
-        while (!(keys.write(new Write.Set(Key.of("/started"), Bytes.of(""), Ttl.NONE)) instanceof WriteResult.Done)) {
+        while (!(keys.write(Write.put(Key.of("/started"), Bytes.of(""), Ttl.NONE)) instanceof WriteOutcome.Applied)) {
             assertThat(clock.instant()).as("the cluster takes writes").isBefore(deadline);
             Thread.onSpinWait();
         }
@@ -102,8 +110,8 @@ abstract class OperationsIT {
     @BeforeEach
     void clear() {
         for (Session session : sessions.values()) {
-            session.keys().write(new Write.DeleteTree(Key.of("/a")));
-            session.keys().write(new Write.DeleteTree(Key.of("/b")));
+            session.keys().write(new Write.DeletePrefix(Key.of("/a")));
+            session.keys().write(new Write.DeletePrefix(Key.of("/b")));
         }
         use(ApiVersion.V2);
     }
@@ -119,7 +127,7 @@ abstract class OperationsIT {
         assertThat(other.get("/b/l").value().ttl().orElseThrow())
                 .isBetween(Duration.ofSeconds(280), Duration.ofSeconds(300));
         assertThat(other.get("/a/d/_hidden").value().value()).contains(Bytes.of("2"));
-        assertThat(keys.read(Key.of("/a/d/k"))).isInstanceOf(ReadResult.Missing.class);
+        assertThat(keys.read(Key.of("/a/d/k")).node()).isEmpty();
     }
 
     @ParameterizedTest
@@ -129,7 +137,7 @@ abstract class OperationsIT {
         set("/a/k", "1");
         set("/a/l", "1");
         set("/b/l", "old");
-        TransferPlan plan = plan(Kind.MOVE);
+        Plan plan = plan(Kind.MOVE);
         set("/a/k", "theirs");
         set("/b/l", "newer");
         TaskReport report = run(plan, OnExisting.OVERWRITE, _ -> false);
@@ -157,15 +165,15 @@ abstract class OperationsIT {
         other.set("/a/k", "v", new Ttl.Seconds(100));
         try (var watch = other.stream(Watch.subtree(Key.of("/a")))) {
             KeyNode read = other.get("/a/k").value();
-            WriteResult refreshed = keys.write(new Write.Refresh(
-                    Key.of("/a/k"), new Ttl.Seconds(500), Optional.of(Condition.prevIndex(read.modRevision()))));
-            assertThat(refreshed).isInstanceOf(WriteResult.Done.class);
+            WriteOutcome refreshed = keys.write(
+                    new Write.SetTtl(Key.of("/a/k"), new Ttl.Seconds(500), Guard.modRevision(read.modRevision())));
+            assertThat(refreshed).isInstanceOf(WriteOutcome.Applied.class);
             KeyNode after = other.get("/a/k").value();
             assertThat(after.value()).contains(Bytes.of("v"));
             assertThat(after.ttl().orElseThrow()).isGreaterThan(Duration.ofSeconds(400));
-            assertThat(keys.write(new Write.Refresh(
-                            Key.of("/a/k"), new Ttl.Seconds(5), Optional.of(Condition.prevIndex(read.modRevision())))))
-                    .isInstanceOf(WriteResult.Conflict.class);
+            assertThat(keys.write(new Write.SetTtl(
+                            Key.of("/a/k"), new Ttl.Seconds(5), Guard.modRevision(read.modRevision()))))
+                    .isInstanceOf(WriteOutcome.Conflict.class);
             keys.save(Key.of("/a/k"), Bytes.of("v"), Ttl.NONE, after.modRevision());
             assertThat(watch.next().orElseThrow().node().expiration())
                     .as("the first event is the swap, not the refresh")
@@ -176,13 +184,13 @@ abstract class OperationsIT {
 
     @Test
     void theTimeOfADirectoryIsSetRefreshedAndTakenAway() throws Exception {
-        keys.write(new Write.CreateDirectory(Key.of("/a"), Ttl.NONE));
-        keys.write(new Write.UpdateDirectory(Key.of("/a"), new Ttl.Seconds(100)));
+        keys.write(new DirectoryWrite.Create(Key.of("/a"), Ttl.NONE));
+        keys.write(new DirectoryWrite.Update(Key.of("/a"), new Ttl.Seconds(100)));
         assertThat(other.get("/a").value().ttl()).isPresent();
-        assertThat(keys.write(new Write.Refresh(Key.of("/a"), new Ttl.Seconds(500), Optional.empty())))
-                .isInstanceOf(WriteResult.Done.class);
+        assertThat(keys.write(new Write.SetTtl(Key.of("/a"), new Ttl.Seconds(500), Guard.NONE)))
+                .isInstanceOf(WriteOutcome.Applied.class);
         assertThat(other.get("/a").value().ttl().orElseThrow()).isGreaterThan(Duration.ofSeconds(400));
-        keys.write(new Write.UpdateDirectory(Key.of("/a"), Ttl.NONE));
+        keys.write(new DirectoryWrite.Update(Key.of("/a"), Ttl.NONE));
         assertThat(other.get("/a").value().ttl()).isEmpty();
     }
 
@@ -191,16 +199,17 @@ abstract class OperationsIT {
     void aMemberThatIsGoneEndsTheTaskAndNothingIsRemoved(ApiVersion api) {
         use(api);
         set("/a/k", "1");
-        TransferPlan plan = plan(Kind.MOVE);
+        Plan plan = plan(Kind.MOVE);
         try (Session nobody = session(Endpoint.parseList("http://127.0.0.1:1"), api)) {
             TaskReport report =
-                    new TransferRun(nobody.keys(), plan, OnExisting.STOP, LIMITS, clock).run(new Watcher(_ -> false));
+                    new PlanRun(nobody.keys(), plan.with(OnExisting.STOP), LIMITS, clock).run(new Watcher(_ -> false));
             assertThat(report.end()).isEqualTo(TaskReport.End.STOPPED);
             assertThat(report.failures())
                     .first()
                     .isInstanceOfSatisfying(
                             TaskFailure.Failed.class,
-                            failed -> assertThat(failed.problem()).isInstanceOf(Problem.Unreachable.class));
+                            failed ->
+                                    assertThat(failed.failure().reason()).isEqualTo(EtcdException.Reason.UNREACHABLE));
         }
         assertThat(read("/a/k").value()).contains(Bytes.of("1"));
     }
@@ -216,7 +225,7 @@ abstract class OperationsIT {
         ChangesViewModel changes =
                 new ChangesViewModel(keys, new TasksViewModel(background, clock), background, clock, _ -> {});
         KeyAccess together = changes.keys().together(new TaskLabel(TaskLabel.Activity.MOVE, "/a"));
-        assertThat(new TransferRun(together, plan(Kind.MOVE), OnExisting.STOP, LIMITS, clock)
+        assertThat(new PlanRun(together, plan(Kind.MOVE).with(OnExisting.STOP), LIMITS, clock)
                         .run(new Watcher(_ -> false))
                         .isAllDone())
                 .isTrue();
@@ -245,9 +254,10 @@ abstract class OperationsIT {
         set("/a/d/l", "2", new Ttl.Seconds(300));
         set("/b/k", "old");
         List<Function<KeyAccess, Job>> operations = List.of(
-                access -> new TransferRun(access, plan(Kind.COPY), OnExisting.OVERWRITE, LIMITS, clock),
-                access -> new TransferRun(access, plan(Kind.MOVE), OnExisting.OVERWRITE, LIMITS, clock),
-                access -> new DeletionRun(access, List.of(read("/a"), read("/b/k")), LIMITS));
+                access -> new PlanRun(access, plan(Kind.COPY).with(OnExisting.OVERWRITE), LIMITS, clock),
+                access -> new PlanRun(access, plan(Kind.MOVE).with(OnExisting.OVERWRITE), LIMITS, clock),
+                access -> new PlanRun(
+                        access, Plan.deleting(List.of(read("/a"), read("/b/k")), OptionalLong.empty()), LIMITS, clock));
         Background background = new Background(Runnable::run, new FxMailbox(Scheduler.SYSTEM, Runnable::run));
         ChangesViewModel changes =
                 new ChangesViewModel(keys, new TasksViewModel(background, clock), background, clock, _ -> {});
@@ -295,7 +305,7 @@ abstract class OperationsIT {
         set("/a/k", "theirs");
 
         assertThat(keys.save(Key.of("/a/k"), Bytes.of("2"), Ttl.NONE, shown))
-                .isEqualTo(new WriteResult.Conflict(Key.of("/a/k"), Optional.of(read("/a/k"))));
+                .isEqualTo(new WriteOutcome.Conflict(Key.of("/a/k"), Optional.of(read("/a/k"))));
     }
 
     @ParameterizedTest
@@ -312,13 +322,13 @@ abstract class OperationsIT {
                     ? CuttableProxy.Fate.DROP
                     : CuttableProxy.Fate.FORWARD);
             proxy.dropResponseIf(() -> values("/a").containsValue("saved") && !wasLost.getAndSet(true));
-            KeyNode shown = ((ReadResult.Found) cut.keys().read(Key.of("/a/k"))).node();
+            KeyNode shown = cut.keys().read(Key.of("/a/k")).node().orElseThrow();
 
             assertThat(cut.keys()
                             .persistent(() -> false)
                             .save(shown.key(), Bytes.of("saved"), Ttl.NONE, shown.modRevision()))
                     .isInstanceOfSatisfying(
-                            WriteResult.Done.class,
+                            WriteOutcome.Applied.class,
                             done -> assertThat(done.event().prevNode().flatMap(KeyNode::value))
                                     .contains(Bytes.of("old")));
         }
@@ -342,19 +352,20 @@ abstract class OperationsIT {
     }
 
     private void set(String key, String value, Ttl ttl) {
-        assertThat(keys.write(new Write.Set(Key.of(key), Bytes.of(value), ttl))).isInstanceOf(WriteResult.Done.class);
+        assertThat(keys.write(Write.put(Key.of(key), Bytes.of(value), ttl))).isInstanceOf(WriteOutcome.Applied.class);
     }
 
     private KeyNode read(String key) {
-        return ((ReadResult.Found) keys.read(Key.of(key))).node();
+        return assertDoesNotThrow(() -> keys.read(Key.of(key))).node().orElseThrow();
     }
 
     private Map<String, String> values(String... directories) {
         Map<String, String> values = new TreeMap<>();
         for (String directory : directories) {
-            if (new SubtreeReader(keys, LIMITS.planned()).read(Key.of(directory), () -> false, _ -> {})
-                    instanceof SubtreeReader.Result.Read(Subtree subtree)) {
-                subtree.nodes()
+            Key path = Key.of(directory);
+            if (assertDoesNotThrow(() -> keys.read(path)).node().isPresent()) {
+                assertDoesNotThrow(() -> Subtree.read(keys, path, LIMITS.planned(), _ -> {}))
+                        .nodes()
                         .forEach(node -> node.value()
                                 .ifPresent(value -> values.put(node.key().text(), value.text())));
             }
@@ -390,14 +401,13 @@ abstract class OperationsIT {
         return new Session(ClusterAccess.of(endpoints).with(api), _ -> {}, _ -> {}, _ -> {});
     }
 
-    private TransferPlan plan(Kind kind) {
-        TransferSurvey.Result result = new TransferSurvey(keys, LIMITS, clock)
-                .survey(Transfer.to(kind, Key.of("/a"), Key.of("/b")), () -> false, _ -> {});
-        return ((TransferSurvey.Result.Planned) result).plan();
+    private Plan plan(Kind kind) {
+        return assertDoesNotThrow(
+                () -> new Planner(keys, LIMITS, clock).plan(Transfer.to(kind, Key.of("/a"), Key.of("/b"))));
     }
 
-    private TaskReport run(TransferPlan plan, OnExisting onExisting, IntPredicate isCancelledAfter) {
-        return new TransferRun(keys, plan, onExisting, LIMITS, clock).run(new Watcher(isCancelledAfter));
+    private TaskReport run(Plan plan, OnExisting onExisting, IntPredicate isCancelledAfter) {
+        return new PlanRun(keys, plan.with(onExisting), LIMITS, clock).run(new Watcher(isCancelledAfter));
     }
 
     private record Watcher(IntPredicate isCancelledAfter, AtomicInteger done) implements Job.Monitor {

@@ -3,6 +3,7 @@ package io.e3fx.app.operations;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.session.KitKeys;
+import io.e3fx.keyspace.formats.UserFiles;
 import io.e3fx.launcher.client.ApiVersion;
 import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.Key;
@@ -59,7 +60,7 @@ class OutgoingFilesTest {
     @Test
     void namesThatWindowsReservesAreChanged() {
         assertThat(Stream.of("nul", "CON.txt", "aux .tar.gz", "com1", "a.", "a ", "...", "console", "com10", "a.nul")
-                        .map(OutgoingFiles::fileName))
+                        .map(UserFiles::fileName))
                 .containsExactly(
                         "nul_", "CON_.txt", "aux_ .tar.gz", "com1_", "a._", "a _", "..._", "console", "com10", "a.nul");
     }
@@ -84,7 +85,7 @@ class OutgoingFilesTest {
 
     private List<Path> write(String... paths) throws Exception {
         Optional<OutgoingFiles> files =
-                OutgoingFiles.read(cluster, Stream.of(paths).map(Key::of).toList(), folder, () -> false);
+                OutgoingFiles.read(cluster, Stream.of(paths).map(Key::of).toList(), folder);
         if (files.isPresent()) {
             files.get().write();
         }

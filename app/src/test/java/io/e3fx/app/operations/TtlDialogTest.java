@@ -10,6 +10,7 @@ import io.e3fx.app.fx.Texts;
 import io.e3fx.app.page.PageContext;
 import io.e3fx.app.session.ProblemTexts;
 import io.e3fx.app.value.ValueChoices;
+import io.e3fx.keyspace.plan.TtlRun;
 import io.e3fx.launcher.client.Environment;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.Scheduler;

@@ -4,9 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.keys.Freshness;
 import io.e3fx.app.page.ConnectionStatus.State;
-import io.e3fx.app.session.Problem;
 import io.e3fx.app.session.WatchUpdate;
+import io.e3fx.launcher.client.ClientException;
 import io.e3fx.launcher.client.Endpoint;
+import io.e3fx.launcher.client.EtcdException.Reason;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;
 
@@ -16,8 +17,8 @@ class ConnectionStatusTest {
 
     @Test
     void aPageIsLiveOnlyIfTheWatchHasCaughtUpAndTheTreeIsCurrent() {
-        ConnectionStatus lost =
-                ConnectionStatus.CONNECTING.after(new WatchUpdate.Stale(new Problem.Unreachable(""), Instant.EPOCH));
+        ConnectionStatus lost = ConnectionStatus.CONNECTING.after(
+                new WatchUpdate.Stale(new ClientException(Reason.UNREACHABLE, ""), Instant.EPOCH));
         ConnectionStatus resumed = lost.after(new WatchUpdate.CatchingUp(MEMBER));
         ConnectionStatus live = resumed.after(new WatchUpdate.Live(MEMBER, 7));
 

@@ -1,25 +1,26 @@
 package io.e3fx.app.search;
 
 import io.e3fx.app.awkward.ReportedFailure;
-import io.e3fx.app.session.KeyScan;
 import io.e3fx.app.text.TimedPattern;
+import io.e3fx.launcher.client.EtcdException;
 import io.e3fx.launcher.client.Key;
+import io.e3fx.launcher.client.KeyAccess;
 import java.util.ArrayList;
 import java.util.List;
 
 /** Searches all keys, for tests in other packages. */
 public record SearchDriver(List<Key> keys, boolean hasUnreadable) {
 
-    public static SearchDriver inValues(KeyScan scan, String words) throws InterruptedException {
-        return run(scan, words, SearchInput.Lifetime.ANY);
+    public static SearchDriver inValues(KeyAccess store, String words) throws EtcdException, InterruptedException {
+        return run(store, words, SearchInput.Lifetime.ANY);
     }
 
-    public static SearchDriver expiringWithinAnHour(KeyScan scan) throws InterruptedException {
-        return run(scan, "", SearchInput.Lifetime.HOUR);
+    public static SearchDriver expiringWithinAnHour(KeyAccess store) throws EtcdException, InterruptedException {
+        return run(store, "", SearchInput.Lifetime.HOUR);
     }
 
-    private static SearchDriver run(KeyScan scan, String words, SearchInput.Lifetime lifetime)
-            throws InterruptedException {
+    private static SearchDriver run(KeyAccess store, String words, SearchInput.Lifetime lifetime)
+            throws EtcdException, InterruptedException {
         var choices = new SearchInput.Choices(lifetime, SearchInput.Size.ANY, SearchInput.Change.ANY);
         var input = new SearchInput(
                 Key.ROOT, words, TimedPattern.Case.EXACT, TimedPattern.Kind.WORDS, Query.Place.VALUES, choices);
@@ -29,7 +30,7 @@ public record SearchDriver(List<Key> keys, boolean hasUnreadable) {
                 keys.add(hit.key());
             }
         });
-        var end = ReportedFailure.require(Search.End.Done.class, search.run(scan, Key.ROOT));
+        var end = ReportedFailure.require(Search.End.Done.class, search.run(store, Key.ROOT));
         return new SearchDriver(keys, end.refusedCount() > 0);
     }
 }

@@ -38,11 +38,11 @@ class SearchViewModelTest {
             kit.clock().executor("test"),
             new FxMailbox(kit.clock(), kit.clock().include(pulses::add, this::runPulses)::execute));
     private final KitKeys keys = new KitKeys(kit, ApiVersion.V3);
-    private SearchViewModel model = new SearchViewModel(keys.scan(), Key.ROOT, '/', background);
+    private SearchViewModel model = new SearchViewModel(keys, Key.ROOT, '/', background);
 
     private void use(ApiVersion api) {
         keys.use(api);
-        model = new SearchViewModel(keys.scan(), Key.ROOT, '/', background);
+        model = new SearchViewModel(keys, Key.ROOT, '/', background);
     }
 
     private void runPulses() {

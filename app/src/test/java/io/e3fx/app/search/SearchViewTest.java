@@ -50,10 +50,7 @@ class SearchViewTest implements SearchView.Actions {
         keys.put("/web/port", "3");
         Texts texts = Texts.load();
         SearchViewModel model = new SearchViewModel(
-                keys.scan(),
-                Key.ROOT,
-                '/',
-                new Background(kit.clock().executor("test"), FxExtension.mailbox(kit.clock())));
+                keys, Key.ROOT, '/', new Background(kit.clock().executor("test"), FxExtension.mailbox(kit.clock())));
         view = new SearchView(model, texts, new ProblemTexts(texts::get), this, kit.clock());
         stage.setScene(new Scene(view, 1000, 400));
         stage.show();

@@ -1,6 +1,7 @@
 package io.e3fx.app.session;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -15,7 +16,7 @@ class ClusterLeasesTest {
     @Timeout(20)
     void aClusterOutOfReachIsWaitedForAndALeaseThatHasEndedEndsTheRenewals() throws Exception {
         cluster.loseAnswers(1);
-        assertThat(cluster.leases().keepAlive(7)).isEmpty();
+        assertThatCode(() -> cluster.leases().keepAlive(7)).doesNotThrowAnyException();
     }
 
     @Test
@@ -23,10 +24,8 @@ class ClusterLeasesTest {
         for (long id = 1; id <= ClusterLeases.MOST + 5; id++) {
             cluster.put(id, Instant.EPOCH.plus(Duration.ofDays(1)));
         }
-        assertThat(cluster.leases().list()).isInstanceOfSatisfying(Result.Done.class, done -> {
-            ClusterLeases.Listed listed = (ClusterLeases.Listed) done.value();
-            assertThat(listed.leases()).hasSize(ClusterLeases.MOST);
-            assertThat(listed.leftOut()).isEqualTo(5);
-        });
+        ClusterLeases.Listed listed = cluster.leases().list();
+        assertThat(listed.leases()).hasSize(ClusterLeases.MOST);
+        assertThat(listed.leftOut()).isEqualTo(5);
     }
 }

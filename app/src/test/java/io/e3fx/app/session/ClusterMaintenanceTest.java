@@ -3,12 +3,14 @@ package io.e3fx.app.session;
 import static io.e3fx.app.session.FakeMaintenance.learner;
 import static io.e3fx.app.session.FakeMaintenance.member;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.e3fx.app.session.ClusterMaintenance.Defragmented;
 import io.e3fx.app.session.ClusterMaintenance.Monitor;
-import io.e3fx.app.session.ClusterMaintenance.Result;
+import io.e3fx.app.session.ClusterMaintenance.Outcome;
 import io.e3fx.app.session.MemberView.Standing;
 import io.e3fx.launcher.client.Maintenance.Alarm;
+import io.e3fx.launcher.client.RefusedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -37,50 +39,51 @@ class ClusterMaintenanceTest {
     private final List<Defragmented> done = new ArrayList<>();
 
     @Test
-    void reclaimCompactsAndDefragmentsEachMemberThenDisarmsOnlyNospace() {
+    void reclaimCompactsAndDefragmentsEachMemberThenDisarmsOnlyNospace() throws Exception {
         members.quotaBytes = OptionalLong.of(500_001);
         members.alarms = List.of(new Alarm("1", Alarm.Kind.NOSPACE), new Alarm("3", Alarm.Kind.CORRUPT));
 
-        assertThat(maintenance.reclaim(connected, 7, done, endedAfter(9))).isEqualTo(new Result.Disarmed(true));
+        assertThat(maintenance.reclaim(connected, 7, done, endedAfter(9))).isEqualTo(new Outcome.Disarmed(true));
 
         assertThat(members.done)
                 .containsExactly("compact 7 at 3", "defragment 3", "compact 7 at 1", "defragment 1", "disarm NOSPACE");
     }
 
     @Test
-    void reclaimKeepsTheAlarmOverQuotaOrWhenCancelled() {
+    void reclaimKeepsTheAlarmOverQuotaOrWhenCancelled() throws Exception {
         members.quotaBytes = OptionalLong.of(500_000);
         members.alarms = List.of(new Alarm("1", Alarm.Kind.NOSPACE));
 
         assertThat(maintenance.reclaim(connected, 7, done, endedAfter(9)))
-                .isEqualTo(new Result.OverQuota("etcd1", 500_000, 500_000));
+                .isEqualTo(new Outcome.OverQuota("etcd1", 500_000, 500_000));
         members.quotaBytes = OptionalLong.empty();
-        assertThat(maintenance.reclaim(connected, 7, done, endedAfter(1))).isEqualTo(new Result.Ended());
+        assertThat(maintenance.reclaim(connected, 7, done, endedAfter(1))).isEqualTo(new Outcome.Ended());
         assertThat(members.alarms).hasSize(1);
 
-        assertThat(maintenance.reclaim(connected, 7, done, endedAfter(9))).isEqualTo(new Result.Disarmed(false));
+        assertThat(maintenance.reclaim(connected, 7, done, endedAfter(9))).isEqualTo(new Outcome.Disarmed(false));
     }
 
     @Test
-    void reclaimDiscardsNoHistoryIfItCannotFinish() {
+    void reclaimDiscardsNoHistoryIfItCannotFinish() throws Exception {
         assertThat(maintenance.reclaim(cluster, 7, done, endedAfter(9)))
-                .isEqualTo(new Result.Unreachable(List.of(member(2, Standing.DOWN))));
+                .isEqualTo(new Outcome.Unreachable(List.of(member(2, Standing.DOWN))));
         members.refuses = true;
-        assertThat(maintenance.reclaim(connected, 7, done, endedAfter(9))).isInstanceOf(Result.Failed.class);
+        assertThatThrownBy(() -> maintenance.reclaim(connected, 7, done, endedAfter(9)))
+                .isInstanceOf(RefusedException.class);
 
         assertThat(members.done).isEmpty();
     }
 
     @Test
-    void theLeaderIsDefragmentedLastAndWhoIsDownNotAtAll() {
-        assertThat(maintenance.defragment(cluster, done, endedAfter(9))).isEqualTo(new Result.Done());
+    void theLeaderIsDefragmentedLastAndWhoIsDownNotAtAll() throws Exception {
+        assertThat(maintenance.defragment(cluster, done, endedAfter(9))).isEqualTo(new Outcome.Done());
         assertThat(members.done).containsExactly("defragment 3", "defragment 4", "defragment 1");
         assertThat(done).contains(new Defragmented("etcd3", 20_000_000, 500_000));
     }
 
     @Test
-    void defragmentingEndsBetweenMembers() {
-        assertThat(maintenance.defragment(cluster, done, endedAfter(1))).isEqualTo(new Result.Ended());
+    void defragmentingEndsBetweenMembers() throws Exception {
+        assertThat(maintenance.defragment(cluster, done, endedAfter(1))).isEqualTo(new Outcome.Ended());
         assertThat(members.done).containsExactly("defragment 3");
     }
 
@@ -90,11 +93,11 @@ class ClusterMaintenanceTest {
         ClusterMaintenance.Overview overview = maintenance.look(cluster);
         assertThat(overview.isRefused()).isTrue();
         assertThat(overview.members()).hasSize(4).allMatch(told -> told.status().isEmpty());
-        assertThat(maintenance.compact(3)).isInstanceOf(Result.Failed.class);
+        assertThatThrownBy(() -> maintenance.compact(3)).isInstanceOf(RefusedException.class);
     }
 
     @Test
-    void everyOperationSkipsLearnersAndMembersWithoutALeader(@TempDir Path folder) {
+    void everyOperationSkipsLearnersAndMembersWithoutALeader(@TempDir Path folder) throws Exception {
         ClusterView awkward = view(
                 member(1, Standing.ISOLATED),
                 learner(2, Standing.FOLLOWER),
@@ -102,35 +105,37 @@ class ClusterMaintenanceTest {
                 member(4, Standing.LEADER),
                 member(5, Standing.FOLLOWER));
 
-        assertThat(maintenance.defragment(awkward, done, endedAfter(9))).isEqualTo(new Result.Done());
+        assertThat(maintenance.defragment(awkward, done, endedAfter(9))).isEqualTo(new Outcome.Done());
         assertThat(maintenance.snapshot(awkward, folder.resolve("a.db"), endedAfter(9)))
-                .isInstanceOf(Result.Saved.class);
-        awkward.members().forEach(next -> maintenance.moveLeader(awkward, next));
+                .isInstanceOf(Outcome.Saved.class);
+        for (MemberView next : awkward.members()) {
+            maintenance.moveLeader(awkward, next);
+        }
 
         assertThat(members.done).containsExactly("defragment 5", "defragment 4", "snapshot 5", "lead 4 > 5");
     }
 
     @Test
-    void reclaimDoesNotWaitForALearner() {
+    void reclaimDoesNotWaitForALearner() throws Exception {
         assertThat(maintenance.reclaim(
                         view(member(1, Standing.LEADER), learner(2, Standing.DOWN)), 7, done, endedAfter(9)))
-                .isEqualTo(new Result.Done());
+                .isEqualTo(new Outcome.Done());
         assertThat(members.done).containsExactly("compact 7 at 1", "defragment 1");
     }
 
     @Test
-    void snapshotComesFromAVoterThatHasReachedTheClusterRevision(@TempDir Path folder) {
+    void snapshotComesFromAVoterThatHasReachedTheClusterRevision(@TempDir Path folder) throws Exception {
         Path file = folder.resolve("a.db");
         members.partitioned = Set.of(3);
         members.revisions.put(4, 21L);
 
         assertThat(maintenance.snapshot(cluster, file, endedAfter(9)))
-                .isEqualTo(new Result.Saved(file, "etcd1", 22, true));
+                .isEqualTo(new Outcome.Saved(file, "etcd1", 22, true));
         assertThat(members.done).containsExactly("snapshot 4", "snapshot 1");
     }
 
     @Test
-    void snapshotWithoutQuorumComesFromTheNewestVoterAndIsMarked(@TempDir Path folder) {
+    void snapshotWithoutQuorumComesFromTheNewestVoterAndIsMarked(@TempDir Path folder) throws Exception {
         Path file = folder.resolve("a.db");
         members.revision = OptionalLong.empty();
         members.revisions.put(2, 19L);
@@ -138,37 +143,38 @@ class ClusterMaintenanceTest {
                 view(member(1, Standing.LEADERLESS, 17, false), member(2, Standing.LEADERLESS, 19, false));
 
         assertThat(maintenance.snapshot(leaderless, file, endedAfter(9)))
-                .isEqualTo(new Result.Saved(file, "etcd2", 19, false));
+                .isEqualTo(new Outcome.Saved(file, "etcd2", 19, false));
     }
 
     @Test
     void onlyAVerifiedSnapshotReplacesTheFile(@TempDir Path folder) throws Exception {
         Path file = Files.writeString(folder.resolve("a.db"), "before");
-        assertThat(maintenance.snapshot(connected, file, endedAfter(1))).isEqualTo(new Result.Ended());
+        assertThat(maintenance.snapshot(connected, file, endedAfter(1))).isEqualTo(new Outcome.Ended());
         members.revision = OptionalLong.of(23);
         assertThat(maintenance.snapshot(connected, file, endedAfter(9)))
-                .isEqualTo(new Result.Outdated("etcd1", 22, 23));
+                .isEqualTo(new Outcome.Outdated("etcd1", 22, 23));
         members.revision = OptionalLong.of(22);
         members.transfer = bytes -> Arrays.copyOf(bytes, bytes.length - 32);
-        assertThat(maintenance.snapshot(connected, file, endedAfter(9))).isInstanceOf(Result.Corrupt.class);
+        assertThat(maintenance.snapshot(connected, file, endedAfter(9))).isInstanceOf(Outcome.Corrupt.class);
         members.transfer = bytes -> {
             bytes[bytes.length - 1]++;
             return bytes;
         };
-        assertThat(maintenance.snapshot(connected, file, endedAfter(9))).isInstanceOf(Result.Corrupt.class);
+        assertThat(maintenance.snapshot(connected, file, endedAfter(9))).isInstanceOf(Outcome.Corrupt.class);
         members.refuses = true;
-        assertThat(maintenance.snapshot(connected, file, endedAfter(9))).isInstanceOf(Result.Failed.class);
+        assertThatThrownBy(() -> maintenance.snapshot(connected, file, endedAfter(9)))
+                .isInstanceOf(RefusedException.class);
         assertThat(file).hasContent("before");
 
         members.refuses = false;
         members.transfer = bytes -> bytes;
         assertThat(maintenance.snapshot(connected, file, endedAfter(9)))
-                .isEqualTo(new Result.Saved(file, "etcd3", 22, true));
+                .isEqualTo(new Outcome.Saved(file, "etcd3", 22, true));
         try (Stream<Path> files = Files.list(folder)) {
             assertThat(files).containsExactly(file);
         }
         assertThat(maintenance.snapshot(connected, folder.resolve("no/a.db"), endedAfter(9)))
-                .isInstanceOf(Result.NotWritten.class);
+                .isInstanceOf(Outcome.NotWritten.class);
     }
 
     private static ClusterView view(MemberView... members) {

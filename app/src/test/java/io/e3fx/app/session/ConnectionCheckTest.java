@@ -31,6 +31,7 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.TrustManagerFactory;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -44,6 +45,21 @@ class ConnectionCheckTest {
 
     private final List<CheckResult> told = new ArrayList<>();
     private HttpServer server;
+
+    /** Loads the HTTP and TLS classes of both sides, which would otherwise count against the first test's timeout. */
+    @BeforeAll
+    static void loadClasses(@TempDir Path folder) throws Exception {
+        ConnectionCheckTest fixture = new ConnectionCheckTest();
+        fixture.folder = folder;
+        KeyStore keys = fixture.keyStore("ip:127.0.0.1", 0, 10);
+        fixture.start(secure(keys, false));
+        try {
+            fixture.serve(Map.of());
+            var _ = new ConnectionCheck(fixture.trusting(keys), InstantSource.system(), _ -> {}).run();
+        } finally {
+            fixture.stop();
+        }
+    }
 
     @AfterEach
     void stop() {

@@ -5,6 +5,7 @@ import io.e3fx.launcher.client.AccountChange;
 import io.e3fx.launcher.client.Accounts;
 import io.e3fx.launcher.client.Endpoint;
 import io.e3fx.launcher.client.EtcdError;
+import io.e3fx.launcher.client.EtcdException.Reason;
 import io.e3fx.launcher.client.Permission;
 import io.e3fx.launcher.client.RefusedException;
 import io.e3fx.launcher.client.Role;
@@ -12,8 +13,6 @@ import io.e3fx.launcher.client.User;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
-import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -97,7 +96,6 @@ public final class FakeAccounts implements AccountAccess {
     }
 
     private static RefusedException refusal(String message) {
-        return new RefusedException(
-                new EtcdError(400, OptionalInt.empty(), message, Optional.empty(), OptionalLong.empty()), ENDPOINT);
+        return new RefusedException(EtcdError.of(Reason.REJECTED, 400, message), ENDPOINT);
     }
 }

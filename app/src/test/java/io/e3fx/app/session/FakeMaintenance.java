@@ -2,9 +2,9 @@ package io.e3fx.app.session;
 
 import io.e3fx.launcher.client.Attempt;
 import io.e3fx.launcher.client.Endpoint;
-import io.e3fx.launcher.client.ErrorCode;
 import io.e3fx.launcher.client.EtcdError;
 import io.e3fx.launcher.client.EtcdException;
+import io.e3fx.launcher.client.EtcdException.Reason;
 import io.e3fx.launcher.client.Maintenance;
 import io.e3fx.launcher.client.RefusedException;
 import io.e3fx.launcher.client.UnavailableException;
@@ -18,7 +18,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.UnaryOperator;
@@ -156,13 +155,7 @@ public final class FakeMaintenance implements Maintenance, ClusterMaintenance.Qu
     private void check() throws EtcdException {
         if (refuses) {
             throw new RefusedException(
-                    new EtcdError(
-                            403,
-                            OptionalInt.of(ErrorCode.UNAUTHORIZED),
-                            "permission denied",
-                            Optional.empty(),
-                            OptionalLong.empty()),
-                    Endpoint.parse("127.0.0.1:1"));
+                    EtcdError.of(Reason.PERMISSION_DENIED, 403, "permission denied"), Endpoint.parse("127.0.0.1:1"));
         }
     }
 }

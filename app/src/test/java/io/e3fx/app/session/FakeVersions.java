@@ -1,16 +1,15 @@
 package io.e3fx.app.session;
 
 import io.e3fx.launcher.client.Bytes;
-import io.e3fx.launcher.client.ErrorCode;
 import io.e3fx.launcher.client.EtcdError;
+import io.e3fx.launcher.client.EtcdException;
+import io.e3fx.launcher.client.EtcdException.Reason;
 import io.e3fx.launcher.client.Key;
+import io.e3fx.launcher.client.KeyAccess;
 import io.e3fx.launcher.client.KeyNode;
-import io.e3fx.launcher.client.Listing;
-import io.e3fx.launcher.client.Write;
+import io.e3fx.launcher.client.RefusedException;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalInt;
-import java.util.OptionalLong;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /** Keys whose version n was written at revision 10 n, and a record of the reads. */
@@ -48,39 +47,25 @@ public final class FakeVersions implements PastRevisions {
     }
 
     @Override
-    public Result<Long> current() {
+    public long current() {
         throw new AssertionError("an unnecessary request");
     }
 
     @Override
-    public Result<Availability> availability(long revision) {
+    public Availability availability(long revision) {
         throw new AssertionError("an unnecessary request");
     }
 
     @Override
     public KeyAccess keysAt(long revision) {
-        return new KeyAccess() {
+        return new UnsupportedKeys() {
             @Override
-            public Result<List<KeyNode>> readAll(List<Key> keys) {
+            public List<KeyNode> readAll(List<Key> keys) throws EtcdException {
                 reads.add(keys.getFirst() + "@" + revision);
-                return revision < compacted
-                        ? new Result.Failed<>(new Problem.Refused(new EtcdError(
-                                400,
-                                OptionalInt.of(ErrorCode.EVENT_INDEX_CLEARED),
-                                "compacted",
-                                Optional.empty(),
-                                OptionalLong.empty())))
-                        : new Result.Done<>(List.of(version(keys.getFirst().text(), revision / 10)));
-            }
-
-            @Override
-            public ReadResult list(Key directory, Listing listing) {
-                throw new AssertionError("a listing is unbounded");
-            }
-
-            @Override
-            public WriteResult write(Write write) {
-                throw new AssertionError("a past revision was written to");
+                if (revision < compacted) {
+                    throw new RefusedException(EtcdError.of(Reason.COMPACTED, 400, "compacted"));
+                }
+                return List.of(version(keys.getFirst().text(), revision / 10));
             }
         };
     }

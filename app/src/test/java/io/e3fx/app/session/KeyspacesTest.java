@@ -16,6 +16,7 @@ import io.e3fx.launcher.client.Ttl;
 import io.e3fx.launcher.client.Write;
 import io.e3fx.testkit.MemberFlags;
 import io.e3fx.testkit.TestKit;
+import io.e3fx.testkit.Writes;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -185,7 +186,7 @@ class KeyspacesTest {
     }
 
     private static void put(ClusterClient client, String key) throws Exception {
-        var _ = client.write(new Write.Set(Key.of(key), Bytes.of("1"), Ttl.NONE));
+        var _ = Writes.applied(client, Write.put(Key.of(key), Bytes.of("1"), Ttl.NONE));
     }
 
     private static Optional<KeyCount> count(long keys, Precision precision) {

@@ -3,13 +3,19 @@ package io.e3fx.app.session;
 import io.e3fx.launcher.client.ApiVersion;
 import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.ClusterClient;
-import io.e3fx.launcher.client.ClusterIdentity;
+import io.e3fx.launcher.client.EtcdException;
 import io.e3fx.launcher.client.Event;
+import io.e3fx.launcher.client.Guard;
 import io.e3fx.launcher.client.Key;
+import io.e3fx.launcher.client.KeyAccess;
 import io.e3fx.launcher.client.KeyNode;
-import io.e3fx.launcher.client.SubtreeListing;
+import io.e3fx.launcher.client.Retries;
+import io.e3fx.launcher.client.Subtree;
 import io.e3fx.launcher.client.Ttl;
+import io.e3fx.launcher.client.WatchStream;
 import io.e3fx.launcher.client.Write;
+import io.e3fx.launcher.client.WriteOutcome;
+import io.e3fx.launcher.client.v2.DirectoryWrite;
 import io.e3fx.launcher.client.v3.V3Client;
 import io.e3fx.node.v3.ByteString;
 import io.e3fx.node.v3.V3Request;
@@ -27,12 +33,12 @@ import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 
 /**
- * The app's {@link EtcdKeys} on a new one-member cluster of the test kit. {@link #put}, {@link #node} and the like use
+ * The keys of a new one-member cluster of the test kit. {@link #put}, {@link #node} and the like use
  * another client, which is neither recorded nor subject to the faults of {@link #traffic}. Thread-safe, except for {@link #use}.
  */
 public final class KitKeys extends RecordedKeys {
 
-    private static final SubtreeReader.Bounds UNBOUNDED = new SubtreeReader.Bounds(Integer.MAX_VALUE, Long.MAX_VALUE);
+    private static final Subtree.Bounds UNBOUNDED = new Subtree.Bounds(Integer.MAX_VALUE, Long.MAX_VALUE);
 
     private final TestKit kit;
     private final TestCluster cluster;
@@ -52,15 +58,15 @@ public final class KitKeys extends RecordedKeys {
     /** Switches to the keyspace of this API. Call it first in a test. */
     public void use(ApiVersion api) {
         access = ClusterAccess.of(cluster.endpoints()).with(api).in(kit.environment());
-        ClusterIdentity identity = access.newIdentity();
-        client = Clients.open(access, access.options(identity));
-        keys = new EtcdKeys(client, access, identity, () -> {});
+
+        client = Clients.open(access, access.options());
+        keys = client instanceof V3Client v3 ? keysOf(v3) : client.keys();
         otherClient = cluster.otherClient(api);
-        otherKeys = keysOf(otherClient);
+        otherKeys = otherClient.keys();
     }
 
-    private KeyAccess keysOf(ClusterClient any) {
-        return new EtcdKeys(any, access, access.newIdentity(), () -> {});
+    private KeyAccess keysOf(V3Client reader) {
+        return reader.keys(access.start(), () -> {});
     }
 
     public TestCluster cluster() {
@@ -79,10 +85,6 @@ public final class KitKeys extends RecordedKeys {
         return access;
     }
 
-    public KeyScan scan() {
-        return new KeyScan(this, client instanceof SubtreeListing pages ? Optional.of(pages) : Optional.empty());
-    }
-
     /** Only for v3. */
     public PastRevisions pastRevisions() {
         return new EtcdRevisions((V3Client) client, this::keysOf);
@@ -93,11 +95,11 @@ public final class KitKeys extends RecordedKeys {
     }
 
     public Event put(String key, Bytes value) {
-        return writeAsOther(new Write.Set(Key.of(key), value, Ttl.NONE));
+        return writeAsOther(Write.put(Key.of(key), value, Ttl.NONE));
     }
 
     public Event put(String key, String value, Duration ttl) {
-        return writeAsOther(new Write.Set(Key.of(key), Bytes.of(value), Ttl.of(ttl)));
+        return writeAsOther(Write.put(Key.of(key), Bytes.of(value), Ttl.of(ttl)));
     }
 
     /** Puts the keys numbered from 0. */
@@ -117,40 +119,44 @@ public final class KitKeys extends RecordedKeys {
         cluster.commit(new V3Request.Txn(List.of(), puts, List.of()));
     }
 
+    /** Only for v2. */
     public Event mkdir(String key) {
-        return writeAsOther(new Write.CreateDirectory(Key.of(key), Ttl.NONE));
+        return writeAsOther(new DirectoryWrite.Create(Key.of(key), Ttl.NONE));
     }
 
     public Event delete(String key) {
-        return writeAsOther(new Write.Delete(Key.of(key)));
+        return writeAsOther(Write.delete(Key.of(key)));
     }
 
     public Event deleteTree(String directory) {
-        return writeAsOther(new Write.DeleteTree(Key.of(directory)));
+        return writeAsOther(new Write.DeletePrefix(Key.of(directory)));
     }
 
     /** Gives a key a short TTL, advances the clock past it, and returns the event that a watch reports. */
     public Event expire(String key) {
-        Event refresh = writeAsOther(new Write.Refresh(Key.of(key), new Ttl.Seconds(2), Optional.empty()));
+        Event refresh = writeAsOther(new Write.SetTtl(Key.of(key), new Ttl.Seconds(2), Guard.PRESENT));
         kit.clock().advance(Duration.ofSeconds(3));
-        return kit.clock()
-                .call(() -> otherClient.changes(Key.of(key), refresh.node().modRevision() + 1))
-                .getLast();
+        return kit.clock().call(() -> {
+            List<Event> events = new ArrayList<>();
+            try (WatchStream watch = otherClient.follow(Key.ROOT, refresh.node().modRevision() + 1)) {
+                var _ = watch.catchUp(otherClient.newestIndex(Key.ROOT), events::add);
+            }
+            return events.stream()
+                    .filter(event -> event.node().key().equals(Key.of(key)))
+                    .toList()
+                    .getLast();
+        });
     }
 
     private Event writeAsOther(Write write) {
         return switch (otherKeys.write(write)) {
-            case WriteResult.Done(Event event) -> event;
-            case WriteResult failure -> throw new AssertionError(failure);
+            case WriteOutcome.Applied(Event event) -> event;
+            case WriteOutcome failure -> throw new AssertionError(failure);
         };
     }
 
     public Optional<KeyNode> node(String key) {
-        return switch (otherKeys.read(Key.of(key))) {
-            case ReadResult.Found found -> Optional.of(found.node());
-            case ReadResult.Missing _ -> Optional.empty();
-            case ReadResult.Failed failure -> throw new AssertionError(failure);
-        };
+        return unchecked(() -> otherKeys.read(Key.of(key))).node();
     }
 
     public Optional<String> value(String key) {
@@ -159,14 +165,23 @@ public final class KitKeys extends RecordedKeys {
 
     /** All keys and directories, sorted, without v2's hidden keys. */
     public List<String> paths() {
-        var all = (SubtreeReader.Result.Read)
-                new SubtreeReader(otherKeys, UNBOUNDED).read(Key.ROOT, () -> false, _ -> {});
-        return all.subtree().nodes().stream()
+        return unchecked(() -> Subtree.read(otherKeys, Key.ROOT, UNBOUNDED, _ -> {}))
+                .withDirectories(Key.ROOT)
+                .nodes()
+                .stream()
                 .map(KeyNode::key)
                 .filter(key -> !key.isRoot())
                 .sorted()
                 .map(Key::toString)
                 .toList();
+    }
+
+    private static <T> T unchecked(Retries.Call<T> read) {
+        try {
+            return read.call();
+        } catch (EtcdException | InterruptedException failure) {
+            throw new AssertionError(failure);
+        }
     }
 
     public long etcdIndex() {

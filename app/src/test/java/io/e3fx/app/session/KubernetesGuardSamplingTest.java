@@ -1,14 +1,19 @@
 package io.e3fx.app.session;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.e3fx.app.session.KubernetesGuard.State;
 import io.e3fx.launcher.client.ApiVersion;
 import io.e3fx.launcher.client.Bytes;
+import io.e3fx.launcher.client.EtcdError;
 import io.e3fx.launcher.client.Key;
+import io.e3fx.launcher.client.KeyAccess;
 import io.e3fx.launcher.client.Mutation;
+import io.e3fx.launcher.client.RefusedException;
 import io.e3fx.launcher.client.Ttl;
 import io.e3fx.launcher.client.Write;
+import io.e3fx.launcher.client.WriteOutcome;
 import io.e3fx.launcher.client.http.RawRequest;
 import io.e3fx.testkit.TestCluster;
 import io.e3fx.testkit.TestKit;
@@ -27,7 +32,7 @@ import org.junit.jupiter.api.Test;
 class KubernetesGuardSamplingTest {
 
     private static final Bytes OBJECT = Bytes.of("k8s\0\n\f\n\2v1\22\6Secret");
-    private static final Write PUT = new Write.Set(Key.of("/x"), Bytes.of("1"), Ttl.NONE);
+    private static final Write PUT = Write.put(Key.of("/x"), Bytes.of("1"), Ttl.NONE);
 
     private final AtomicInteger requestCount = new AtomicInteger();
 
@@ -49,7 +54,7 @@ class KubernetesGuardSamplingTest {
                 _ -> {},
                 _ -> {},
                 _ -> requestCount.incrementAndGet());
-        guard = new KubernetesGuard(session.keys().revisions(), () -> {});
+        guard = new KubernetesGuard(session.sampler(), () -> {});
         keys = guard.guard(session.keys());
     }
 
@@ -58,77 +63,84 @@ class KubernetesGuardSamplingTest {
         put(IntStream.range(0, 1000).mapToObj(i -> "/a/" + i % 25 + "/" + i), Bytes.of("plain"));
         put(Stream.of("/tenant/secrets/s"), OBJECT);
 
-        assertThat(keys.write(PUT)).isInstanceOf(WriteResult.NotDone.class);
+        assertThat(keys.write(PUT)).isInstanceOf(WriteOutcome.Rejected.class);
         assertThat(guard.state()).isEqualTo(State.GUARDING);
     }
 
     @Test
-    void sampleIsBoundedAndAWriteLooksAtItsSiblings() {
+    void sampleIsBoundedAndAWriteLooksAtItsSiblings() throws Exception {
         put(IntStream.range(0, 2000).mapToObj(i -> "/d" + i % 50 + "/" + i), Bytes.of("plain"));
         put(Stream.of("/z/secrets/s"), OBJECT);
         requestCount.set(0);
 
-        assertThat(guard.check(List.of(), List.of())).isEmpty();
+        guard.check(List.of(), List.of());
         assertThat(requestCount).hasValueLessThanOrEqualTo(26);
 
-        assertThat(keys.write(new Write.Delete(Key.of("/z/secrets/s")))).isInstanceOf(WriteResult.NotDone.class);
+        assertThat(keys.write(Write.delete(Key.of("/z/secrets/s")))).isInstanceOf(WriteOutcome.Rejected.class);
     }
 
     @Test
-    void deletingAnUnopenedDirectoryFindsValuesThatAppearedLater() {
-        assertThat(keys.write(PUT)).isInstanceOf(WriteResult.Done.class);
+    void deletingAnUnopenedDirectoryFindsValuesThatAppearedLater() throws Exception {
+        assertThat(keys.write(PUT)).isInstanceOf(WriteOutcome.Applied.class);
         put(IntStream.range(0, 600).mapToObj(i -> "/d/" + i), Bytes.of("plain"));
         put(Stream.of("/d/z/secrets/s"), OBJECT);
 
-        assertThat(apply(keys, Mutation.of(new Write.DeleteTree(Key.of("/d")))))
+        assertThat(apply(keys, Mutation.of(new Write.DeletePrefix(Key.of("/d")))))
                 .singleElement()
-                .isInstanceOf(WriteResult.NotDone.class);
-        assertThat(keys.read(Key.of("/d/0"))).isInstanceOf(ReadResult.Found.class);
+                .isInstanceOf(WriteOutcome.Rejected.class);
+        assertThat(keys.read(Key.of("/d/0")).node()).isPresent();
     }
 
     @Test
-    void rawRequestsAreBlockedOnlyIfTheyMayChangeKeys() {
+    void rawRequestsAreBlockedOnlyIfTheyMayChangeKeys() throws Exception {
         put(Stream.of("/k/s"), OBJECT);
         RawRequests sender = guard.guard((RawRequests) session);
         Optional<String> body = Optional.of("{\"key\":\"" + Bytes.of("/k/s").base64() + "\"}");
 
-        assertThat(sender.run(RawRequest.parse("POST", "/v3/kv/deleterange", body)))
-                .isInstanceOf(RunResult.NotAnswered.class);
-        assertThat(sender.run(RawRequest.parse("POST", "/v3/kv/range", body))).isInstanceOf(RunResult.Answered.class);
-        assertThat(sender.run(RawRequest.parse("POST", "/v3/maintenance/defragment", Optional.of("{}"))))
-                .isInstanceOf(RunResult.Answered.class);
+        assertThatThrownBy(() -> sender.run(RawRequest.parse("POST", "/v3/kv/deleterange", body)))
+                .isEqualTo(new RefusedException(EtcdError.READ_ONLY));
+        assertThat(sender.run(RawRequest.parse("POST", "/v3/kv/range", body))
+                        .reply()
+                        .isSuccess())
+                .isTrue();
+        assertThat(sender.run(RawRequest.parse("POST", "/v3/maintenance/defragment", Optional.of("{}")))
+                        .reply()
+                        .isSuccess())
+                .isTrue();
     }
 
     @Test
-    void importIsNotStoppedByItsOwnObjects() {
+    void importIsNotStoppedByItsOwnObjects() throws Exception {
         KeyAccess task = keys.persistent(() -> false);
-        assertThat(task.create(Key.of("/k/a"), OBJECT, Ttl.NONE)).isInstanceOf(WriteResult.Done.class);
-        assertThat(keys.read(Key.of("/k/a"))).isInstanceOf(ReadResult.Found.class);
+        assertThat(task.create(Key.of("/k/a"), OBJECT, Ttl.NONE)).isInstanceOf(WriteOutcome.Applied.class);
+        assertThat(keys.read(Key.of("/k/a")).node()).isPresent();
 
-        assertThat(task.create(Key.of("/k/b"), OBJECT, Ttl.NONE)).isInstanceOf(WriteResult.Done.class);
-        assertThat(keys.write(PUT)).isInstanceOf(WriteResult.NotDone.class);
+        assertThat(task.create(Key.of("/k/b"), OBJECT, Ttl.NONE)).isInstanceOf(WriteOutcome.Applied.class);
+        assertThat(keys.write(PUT)).isInstanceOf(WriteOutcome.Rejected.class);
     }
 
     /** A default method of the interface would silently replace the cluster's implementation. */
     @Test
     void guardedKeysForwardEveryMethodThatTheClusterImplements() {
         assertThat(Stream.of(GuardedKeys.class.getDeclaredMethods()).map(Method::getName))
-                .containsAll(Stream.of(EtcdKeys.class.getMethods())
-                        .filter(method -> method.getDeclaringClass() == EtcdKeys.class)
+                .containsAll(Stream.of(session.keys().getClass().getMethods())
+                        .filter(method -> !method.isDefault())
+                        .filter(method -> Stream.of(KeyAccess.class.getMethods())
+                                .map(Method::getName)
+                                .anyMatch(method.getName()::equals))
                         .map(Method::getName)
                         .toList());
     }
 
     private void put(Stream<String> names, Bytes value) {
-        Mutation puts =
-                new Mutation(names.map(name -> Mutation.Group.of(new Write.Create(Key.of(name), value, Ttl.NONE)))
-                        .toList());
-        assertThat(apply(session.keys(), puts)).hasOnlyElementsOfType(WriteResult.Done.class);
+        Mutation puts = new Mutation(names.map(name -> Mutation.Group.of(Write.create(Key.of(name), value, Ttl.NONE)))
+                .toList());
+        assertThat(apply(session.keys(), puts)).hasOnlyElementsOfType(WriteOutcome.Applied.class);
     }
 
-    private static List<WriteResult> apply(KeyAccess access, Mutation mutation) {
-        List<WriteResult> results = new ArrayList<>();
-        access.apply(mutation, 1, () -> false, writes -> writes.forEach(write -> results.add(write.result())));
+    private static List<WriteOutcome> apply(KeyAccess access, Mutation mutation) {
+        List<WriteOutcome> results = new ArrayList<>();
+        access.apply(mutation, 1, () -> false, writes -> writes.forEach(write -> results.add(write.outcome())));
         return results;
     }
 }

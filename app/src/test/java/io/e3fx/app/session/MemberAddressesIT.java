@@ -13,6 +13,7 @@ import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.Ttl;
 import io.e3fx.launcher.client.Write;
 import io.e3fx.launcher.client.v3.V3Client;
+import io.e3fx.testkit.Writes;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
@@ -57,7 +58,7 @@ class MemberAddressesIT {
         try (OneMember member = OneMember.ofEtcd(folder.resolve("member")).awaitServing();
                 OneMember twin = member.twin(folder.resolve("twin")).awaitServing();
                 V3Client client = new V3Client(Endpoint.parseList(twin.url()), ClientOptions.defaults())) {
-            var _ = client.write(new Write.Create(Key.of("/a"), Bytes.of("1"), Ttl.NONE));
+            var _ = Writes.applied(client, Write.create(Key.of("/a"), Bytes.of("1"), Ttl.NONE));
             Endpoint entered = Endpoint.parse(member.url());
             Endpoint other = Endpoint.parse(twin.url());
             TwinCheck twins = TwinCheck.of(client);

@@ -9,7 +9,6 @@ import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyHistory;
 import io.e3fx.launcher.client.KeyNode;
 import io.e3fx.launcher.client.Listing;
-import io.e3fx.launcher.client.Write;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -82,8 +81,8 @@ class PastKeysTest {
                 index);
     }
 
-    private PastKeys.Deletions deletions(String path) throws InterruptedException {
-        return ((Result.Done<PastKeys.Deletions>) found(0).deleted(Key.of(path), 100)).value();
+    private PastKeys.Deletions deletions(String path) throws Exception {
+        return found(0).deleted(Key.of(path), 100);
     }
 
     private static List<String> keys(PastKeys.Deletions result) {
@@ -94,24 +93,17 @@ class PastKeysTest {
     }
 
     private static List<String> values(PastKeys.Changes result) {
-        return ((PastKeys.Changes.Found) result)
-                .changes().stream()
-                        .map(event -> event.node().value().orElseThrow())
-                        .map(Bytes::text)
-                        .toList();
+        return result.changes().stream()
+                .map(event -> event.node().value().orElseThrow())
+                .map(Bytes::text)
+                .toList();
     }
 
     /** A keyspace with at most one key. */
-    private final class OneKey implements KeyAccess {
+    private final class OneKey extends UnsupportedKeys {
         @Override
-        public ReadResult list(Key directory, Listing listing) {
-            return now.<ReadResult>map(node -> new ReadResult.Found(node, 10))
-                    .orElseGet(() -> new ReadResult.Missing(10));
-        }
-
-        @Override
-        public WriteResult write(Write write) {
-            throw new AssertionError("nothing is to be written");
+        public Lookup list(Key directory, Listing listing) {
+            return new Lookup(now, 10);
         }
     }
 }

@@ -2,6 +2,7 @@ package io.e3fx.app.session;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.e3fx.launcher.client.EtcdException;
 import io.e3fx.testkit.VirtualScheduler;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -13,7 +14,7 @@ class PollingTest {
     @Test
     void reportsEachExceptionAndRestartsTheLoopEvenIfTheListenerFails() throws Exception {
         AtomicInteger runs = new AtomicInteger();
-        List<Problem> problems = new CopyOnWriteArrayList<>();
+        List<EtcdException> problems = new CopyOnWriteArrayList<>();
         List<Throwable> logged = new CopyOnWriteArrayList<>();
         Runnable loop = () -> {
             if (runs.incrementAndGet() < 3) {

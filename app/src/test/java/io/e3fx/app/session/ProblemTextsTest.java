@@ -3,8 +3,11 @@ package io.e3fx.app.session;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.fx.Texts;
-import io.e3fx.launcher.client.ErrorCode;
+import io.e3fx.launcher.client.ClientException;
 import io.e3fx.launcher.client.EtcdError;
+import io.e3fx.launcher.client.EtcdException.Reason;
+import io.e3fx.launcher.client.RefusedException;
+import io.e3fx.launcher.client.v2.ErrorCode;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -60,23 +63,28 @@ class ProblemTextsTest {
 
     @Test
     void aLearnerIsNotReportedAsDown() {
-        assertThat(sentences.apply(
-                        new Problem.Unreachable("http://127.0.0.1:1: etcdserver: rpc not supported for learner")))
+        assertThat(sentences.apply(new ClientException(
+                        Reason.UNREACHABLE, "http://127.0.0.1:1: etcdserver: rpc not supported for learner")))
                 .contains("voting member");
-        assertThat(sentences.apply(new Problem.Unreachable("connection refused")))
+        assertThat(sentences.apply(new ClientException(Reason.UNREACHABLE, "connection refused")))
                 .isEqualTo(texts.get("problem.unreachable"));
     }
 
-    /** The client maps v3 authentication errors to the corresponding v2 code. */
     private String sentence(String line) {
-        OptionalInt code = OptionalInt.empty();
-        if (Character.isDigit(line.charAt(0))) {
-            code = OptionalInt.of(Integer.parseInt(line.substring(0, 3)));
-        } else if (Stream.of("permission denied", "user name is empty", "authentication failed", "auth token")
-                .anyMatch(line::contains)) {
-            code = OptionalInt.of(ErrorCode.UNAUTHORIZED);
-        }
-        return sentences.apply(new Problem.Refused(
-                new EtcdError(400, code, line.replaceFirst("^\\d+ ", ""), Optional.of("/a"), OptionalLong.empty())));
+        OptionalInt code = Character.isDigit(line.charAt(0))
+                ? OptionalInt.of(Integer.parseInt(line.substring(0, 3)))
+                : OptionalInt.empty();
+        Reason reason = switch (code.orElse(0)) {
+            case ErrorCode.KEY_NOT_FOUND -> Reason.NOT_FOUND;
+            case ErrorCode.UNAUTHORIZED -> Reason.PERMISSION_DENIED;
+            case ErrorCode.EVENT_INDEX_CLEARED -> Reason.COMPACTED;
+            default ->
+                Stream.of("permission denied", "user name is empty", "authentication failed", "auth token")
+                                .anyMatch(line::contains)
+                        ? Reason.PERMISSION_DENIED
+                        : Reason.REJECTED;
+        };
+        return sentences.apply(new RefusedException(new EtcdError(
+                reason, 400, code, line.replaceFirst("^\\d+ ", ""), Optional.of("/a"), OptionalLong.empty())));
     }
 }

@@ -1,10 +1,16 @@
 package io.e3fx.app.session;
 
+import io.e3fx.launcher.client.EtcdException;
 import io.e3fx.launcher.client.Key;
+import io.e3fx.launcher.client.KeyAccess;
 import io.e3fx.launcher.client.KeyNode;
 import io.e3fx.launcher.client.Listing;
 import io.e3fx.launcher.client.Mutation;
+import io.e3fx.launcher.client.Revisions;
+import io.e3fx.launcher.client.Scan;
 import io.e3fx.launcher.client.Write;
+import io.e3fx.launcher.client.WriteOutcome;
+import io.e3fx.launcher.client.v2.DirectoryWalk;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,7 +18,6 @@ import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 
 /** Forwards every call unchanged, and records the reads and writes. Thread-safe. */
 public abstract class RecordedKeys implements KeyAccess {
@@ -49,32 +54,47 @@ public abstract class RecordedKeys implements KeyAccess {
     }
 
     @Override
-    public ReadResult list(Key directory, Listing listing) {
+    public Lookup list(Key directory, Listing listing) throws EtcdException, InterruptedException {
         reads.add(directory.toString());
         return delegate().list(directory, listing);
     }
 
     @Override
-    public Result<List<KeyNode>> readAll(List<Key> wanted) throws InterruptedException {
+    public Scan.Coverage scan(Scan scan, Scan.Sink sink) throws EtcdException, InterruptedException {
+        return revisions().isEmpty()
+                ? new DirectoryWalk(this).read(scan, sink)
+                : delegate().scan(scan, sink);
+    }
+
+    @Override
+    public List<KeyNode> readAll(List<Key> wanted) throws EtcdException, InterruptedException {
         return delegate().readAll(wanted);
     }
 
     @Override
-    public Result<Optional<Instant>> leaseExpiration(long lease) throws InterruptedException {
+    public Optional<Instant> leaseExpiration(long lease) throws EtcdException, InterruptedException {
         return delegate().leaseExpiration(lease);
     }
 
     @Override
-    public WriteResult write(Write write) {
+    public WriteOutcome write(Write write) {
         writes.add(write);
         return delegate().write(write);
     }
 
     @Override
-    public void apply(Mutation mutation, int maxInFlight, BooleanSupplier isStopped, Consumer<List<GroupWrite>> sink) {
-        delegate().apply(mutation, maxInFlight, isStopped, results -> {
-            results.forEach(result -> writes.add(result.write()));
-            sink.accept(results);
+    public void apply(Mutation mutation, int maxInFlight, BooleanSupplier isStopped, Mutation.Listener listener) {
+        delegate().apply(mutation, maxInFlight, isStopped, new Mutation.Listener() {
+            @Override
+            public void beforeWrite(Write write) {
+                listener.beforeWrite(write);
+            }
+
+            @Override
+            public void completed(List<Mutation.Step> steps) {
+                steps.forEach(step -> writes.add(step.write()));
+                listener.completed(steps);
+            }
         });
     }
 
@@ -84,8 +104,8 @@ public abstract class RecordedKeys implements KeyAccess {
     }
 
     @Override
-    public KeyAccess persistent(BooleanSupplier isGivenUp) {
-        KeyAccess persistent = delegate().persistent(isGivenUp);
+    public KeyAccess persistent(BooleanSupplier isCancelled) {
+        KeyAccess persistent = delegate().persistent(isCancelled);
         return new RecordedKeys(this) {
             @Override
             KeyAccess delegate() {

@@ -8,6 +8,7 @@ import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.ClusterClient;
 import io.e3fx.launcher.client.ClusterIdentity;
 import io.e3fx.launcher.client.Key;
+import io.e3fx.launcher.client.RolledBackException;
 import io.e3fx.launcher.client.Ttl;
 import io.e3fx.launcher.client.UnavailableException;
 import io.e3fx.launcher.client.Write;
@@ -16,6 +17,7 @@ import io.e3fx.testkit.Hold;
 import io.e3fx.testkit.SentRequest;
 import io.e3fx.testkit.TestCluster;
 import io.e3fx.testkit.TestKit;
+import io.e3fx.testkit.Writes;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -26,7 +28,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** The order in which events, responses and a restore reach the client must not hide a rollback, nor fake one. */
 class RollbackDetectionTest {
 
-    private static final Write PUT = new Write.Set(Key.of("/k"), Bytes.of("v"), Ttl.NONE);
+    private static final Write PUT = Write.put(Key.of("/k"), Bytes.of("v"), Ttl.NONE);
 
     @AutoClose
     private final TestKit kit = new TestKit();
@@ -47,7 +49,7 @@ class RollbackDetectionTest {
 
         assertRolledBack(lost, saved);
         cluster.traffic().takeRequests();
-        assertThatThrownBy(() -> client.write(PUT)).isInstanceOf(UnavailableException.class);
+        assertThatThrownBy(() -> Writes.applied(client, PUT)).isInstanceOf(UnavailableException.class);
         assertThat(cluster.traffic().takeRequests()).noneMatch(SentRequest::isWrite);
     }
 
@@ -96,7 +98,7 @@ class RollbackDetectionTest {
     }
 
     private long put(ApiVersion api) throws Exception {
-        long revision = cluster.otherClient(api).write(PUT).value().node().modRevision();
+        long revision = Writes.applied(cluster.otherClient(api), PUT).node().modRevision();
         kit.clock().settle();
         return revision;
     }
@@ -107,6 +109,6 @@ class RollbackDetectionTest {
                 .isInstanceOfSatisfying(
                         WatchUpdate.Stale.class,
                         stale -> assertThat(stale.problem())
-                                .isEqualTo(new Problem.RolledBack(new ClusterIdentity.Rollback(from, to))));
+                                .isEqualTo(new RolledBackException(new ClusterIdentity.Rollback(from, to))));
     }
 }

@@ -5,9 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.ClusterIdentity;
 import io.e3fx.launcher.client.Credentials;
+import io.e3fx.launcher.client.EtcdException;
 import io.e3fx.launcher.client.Event;
 import io.e3fx.launcher.client.Key;
+import io.e3fx.launcher.client.KeyAccess;
+import io.e3fx.launcher.client.RefusedException;
 import io.e3fx.launcher.client.Ttl;
+import io.e3fx.launcher.client.WriteOutcome;
+import io.e3fx.launcher.client.http.RawReply;
 import io.e3fx.launcher.client.http.RawRequest;
 import io.e3fx.launcher.client.v2.V2Client;
 import io.e3fx.testkit.TestCluster;
@@ -68,16 +73,16 @@ class SessionTest {
         session.start();
         awaitLive();
         KeyAccess keys = session.keys();
-        assertThat(keys.read(Key.of("/none"))).isInstanceOf(ReadResult.Missing.class);
-        WriteResult created = keys.create(Key.of("/k"), Bytes.of("1"), Ttl.NONE);
-        long modRevision = ((WriteResult.Done) created).event().node().modRevision();
+        assertThat(keys.read(Key.of("/none")).node()).isEmpty();
+        WriteOutcome created = keys.create(Key.of("/k"), Bytes.of("1"), Ttl.NONE);
+        long modRevision = ((WriteOutcome.Applied) created).event().node().modRevision();
         other.set("/k", "2");
         assertThat(keys.save(Key.of("/k"), Bytes.of("3"), Ttl.NONE, modRevision))
-                .isInstanceOf(WriteResult.Conflict.class);
+                .isInstanceOf(WriteOutcome.Conflict.class);
         assertThat(keys.create(Key.of("/k/below"), Bytes.of(""), Ttl.NONE))
                 .isInstanceOfSatisfying(
-                        WriteResult.NotDone.class,
-                        notDone -> assertThat(notDone.problem()).isInstanceOf(Problem.Refused.class));
+                        WriteOutcome.Rejected.class,
+                        notDone -> assertThat(notDone.failure()).isInstanceOf(RefusedException.class));
     }
 
     private long awaitLive() throws InterruptedException {
@@ -141,7 +146,7 @@ class SessionTest {
                 .contains(new ConnectionFinding.NoStart("/app/none"));
         BlockingQueue<WatchUpdate> received = new LinkedBlockingQueue<>();
         try (Session here = new Session(all.startingAt(Key.of("/app")), received::add, _ -> {}, _ -> {})) {
-            assertThat(here.keys().read(Key.of("/app"))).isInstanceOf(ReadResult.Found.class);
+            assertThat(here.keys().read(Key.of("/app")).node()).isPresent();
             here.start();
             here.keys().create(Key.of("/app/b"), Bytes.of("2"), Ttl.NONE);
             WatchUpdate update = Queues.take(kit, received);
@@ -169,10 +174,7 @@ class SessionTest {
             LoggedRequest request = Queues.take(kit, sent);
             assertThat(request.status()).hasValue(201);
             assertThat(request.toString()).doesNotContain("s3cret", "YWRhOnMzY3JldA");
-            assertThat(logged.run(request.request()))
-                    .isInstanceOfSatisfying(
-                            RunResult.Answered.class,
-                            again -> assertThat(again.reply().body()).contains("105"));
+            assertThat(logged.run(request.request()).reply().body()).contains("105");
         }
     }
 
@@ -219,12 +221,8 @@ class SessionTest {
         return RawRequest.parse(method, path, Optional.of(document));
     }
 
-    private static void ok(RawRequest request, Session session) {
-        assertThat(session.run(request))
-                .isInstanceOfSatisfying(
-                        RunResult.Answered.class,
-                        answered -> assertThat(answered.reply().isSuccess())
-                                .as("%s", answered)
-                                .isTrue());
+    private static void ok(RawRequest request, Session session) throws EtcdException {
+        RawReply reply = session.run(request).reply();
+        assertThat(reply.isSuccess()).as("%s", reply).isTrue();
     }
 }

@@ -13,6 +13,7 @@ import io.e3fx.launcher.client.Scheduler;
 import io.e3fx.launcher.client.Ttl;
 import io.e3fx.launcher.client.Write;
 import io.e3fx.launcher.client.v3.V3Client;
+import io.e3fx.testkit.Writes;
 import java.nio.file.Path;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -49,7 +50,7 @@ class WatchLoopIT {
     }
 
     private void put(V3Client client) throws Exception {
-        client.write(new Write.Set(Key.of("k"), Bytes.of("v"), Ttl.NONE));
+        Writes.applied(client, Write.put(Key.of("k"), Bytes.of("v"), Ttl.NONE));
         assertThat(updates.take()).isInstanceOf(WatchUpdate.Changed.class);
     }
 }

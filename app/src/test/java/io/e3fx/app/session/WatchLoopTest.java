@@ -9,7 +9,9 @@ import io.e3fx.launcher.client.ClientOptions;
 import io.e3fx.launcher.client.ClusterIdentity;
 import io.e3fx.launcher.client.ClusterIdentity.Rollback;
 import io.e3fx.launcher.client.Endpoint;
+import io.e3fx.launcher.client.EtcdException.Reason;
 import io.e3fx.launcher.client.Key;
+import io.e3fx.launcher.client.RolledBackException;
 import io.e3fx.launcher.client.Scheduler;
 import io.e3fx.launcher.client.v2.V2Client;
 import java.io.IOException;
@@ -123,7 +125,7 @@ class WatchLoopTest {
         assertThat(next())
                 .isInstanceOfSatisfying(
                         WatchUpdate.Stale.class,
-                        stale -> assertThat(stale.problem()).isInstanceOf(Problem.NoQuorum.class));
+                        stale -> assertThat(stale.problem().reason()).isEqualTo(Reason.NO_QUORUM));
         assertThat(next()).isInstanceOf(WatchUpdate.Live.class);
     }
 
@@ -133,7 +135,7 @@ class WatchLoopTest {
         etcdIndex.set(4);
         loop.restart();
         assertThat(next()).isInstanceOf(WatchUpdate.Stale.class);
-        assertThat(((WatchUpdate.Stale) next()).problem()).isEqualTo(new Problem.RolledBack(new Rollback(10, 4)));
+        assertThat(((WatchUpdate.Stale) next()).problem()).isEqualTo(new RolledBackException(new Rollback(10, 4)));
     }
 
     private Map<Endpoint, Standing> seen(Standing standing) {

@@ -5,10 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.e3fx.app.terminal.CurlLine.Note;
 import io.e3fx.app.terminal.CurlLine.Reason;
 import io.e3fx.app.terminal.CurlLine.Result;
+import io.e3fx.app.v2.KeyRequests;
 import io.e3fx.launcher.client.ApiVersion;
 import io.e3fx.launcher.client.Bytes;
-import io.e3fx.launcher.client.Condition;
 import io.e3fx.launcher.client.Endpoint;
+import io.e3fx.launcher.client.Guard;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.Ttl;
 import io.e3fx.launcher.client.Write;
@@ -154,11 +155,11 @@ class CurlLineTest {
     @ParameterizedTest
     @ValueSource(strings = {"plain", "it's", "a b&c=d+e%41", "@file", "=x", "-x", "\\", "\"$HOME`id`\"", "ü😀\n\t", ""})
     void whatIsCopiedAsCurlIsReadBackAsItWas(String value) {
-        RawRequest request = KeyRequests.of(new Write.Swap(
+        RawRequest request = KeyRequests.of(new Write.Put(
                 Key.of("/a b/" + (value.isEmpty() ? "x" : value)),
                 Bytes.of(value),
                 new Ttl.Seconds(5),
-                Condition.prevIndex(7)));
+                Guard.modRevision(7)));
         String line = new RequestText(Endpoint.parse("http://h:1")).curl(request);
         assertThat(CurlLine.parse(line))
                 .isInstanceOfSatisfying(
@@ -168,7 +169,7 @@ class CurlLineTest {
 
     @Test
     void whatIsCopiedOfTheV3ApiIsReadBackAsItWas() {
-        RawRequest request = V3.of(new Write.Create(Key.of("/it's"), Bytes.parse("\"\\xff\\n\""), Ttl.NONE))
+        RawRequest request = V3.of(Write.create(Key.of("/it's"), Bytes.parse("\"\\xff\\n\""), Ttl.NONE))
                 .orElseThrow();
         String line = new RequestText(Endpoint.parse("http://h:1")).curl(request);
         assertThat(request(line)).isEqualTo(request);

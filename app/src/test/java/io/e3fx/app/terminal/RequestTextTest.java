@@ -2,16 +2,18 @@ package io.e3fx.app.terminal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.e3fx.app.v2.KeyRequests;
 import io.e3fx.launcher.client.ApiVersion;
 import io.e3fx.launcher.client.Bytes;
-import io.e3fx.launcher.client.Condition;
 import io.e3fx.launcher.client.Endpoint;
+import io.e3fx.launcher.client.Guard;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
 import io.e3fx.launcher.client.Ttl;
 import io.e3fx.launcher.client.Write;
 import io.e3fx.launcher.client.http.RawRequest;
 import io.e3fx.launcher.client.tls.TlsFiles;
+import io.e3fx.launcher.client.v2.DirectoryWrite;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -69,7 +71,7 @@ class RequestTextTest {
 
     @Test
     void whatEtcdctlHasNoWordForIsAbsent() {
-        assertThat(TEXT.etcdctl(KeyRequests.of(new Write.Refresh(Key.of("/a"), new Ttl.Seconds(5), Optional.empty()))))
+        assertThat(TEXT.etcdctl(KeyRequests.of(new Write.SetTtl(Key.of("/a"), new Ttl.Seconds(5), Guard.PRESENT))))
                 .isEmpty();
         assertThat(TEXT.etcdctl(RawRequest.of("GET", "/v2/stats/self"))).isEmpty();
         assertThat(TEXT.etcdctl(set("/a", "x\0y"))).isEmpty();
@@ -83,14 +85,14 @@ class RequestTextTest {
                                 KeyRequests.list(Key.of("/a")),
                                 KeyRequests.subtree(Key.of("/a")),
                                 KeyRequests.watch(Key.of("/a")),
-                                KeyRequests.of(new Write.Create(Key.of("/a"), Bytes.of("-x"), ten)),
-                                KeyRequests.of(new Write.CreateInOrder(Key.of("/q"), Bytes.of("x"), Ttl.NONE)),
-                                KeyRequests.of(new Write.CreateDirectory(Key.of("/d"), Ttl.NONE)),
-                                KeyRequests.of(new Write.UpdateDirectory(Key.of("/d"), ten)),
-                                KeyRequests.of(new Write.Delete(Key.of("/a"))),
-                                KeyRequests.of(new Write.DeleteIf(Key.of("/a"), Condition.prevIndex(5))),
-                                KeyRequests.of(new Write.DeleteDirectory(Key.of("/d"))),
-                                KeyRequests.of(new Write.DeleteTree(Key.of("/d"))))
+                                KeyRequests.of(Write.create(Key.of("/a"), Bytes.of("-x"), ten)),
+                                KeyRequests.of(new Write.Append(Key.of("/q"), Bytes.of("x"), Ttl.NONE)),
+                                KeyRequests.of(new DirectoryWrite.Create(Key.of("/d"), Ttl.NONE)),
+                                KeyRequests.of(new DirectoryWrite.Update(Key.of("/d"), ten)),
+                                KeyRequests.of(Write.delete(Key.of("/a"))),
+                                KeyRequests.of(new Write.Delete(Key.of("/a"), Guard.modRevision(5))),
+                                KeyRequests.of(new DirectoryWrite.Delete(Key.of("/d"))),
+                                KeyRequests.of(new Write.DeletePrefix(Key.of("/d"))))
                         .stream()
                         .map(request -> TEXT.etcdctl(request).orElseThrow())
                         .map(line -> line.substring(CTL.length())))
@@ -161,11 +163,11 @@ class RequestTextTest {
                                 V3.readBelow(Key.of("/a")),
                                 V3.readBelow(Key.ROOT),
                                 V3.watch(Key.of("/a")),
-                                v3(new Write.Set(Key.of("a"), Bytes.of("it's"), Ttl.NONE)),
-                                v3(new Write.Set(Key.of("/-a"), Bytes.of("-x"), Ttl.NONE)),
-                                v3(new Write.Delete(Key.of("/a"))),
-                                v3(new Write.DeleteIf(Key.of("/a"), Condition.prevIndex(5))),
-                                v3(new Write.Set(Key.of("/a"), Bytes.parse("\"\\xff\\n\""), Ttl.NONE)))
+                                v3(Write.put(Key.of("a"), Bytes.of("it's"), Ttl.NONE)),
+                                v3(Write.put(Key.of("/-a"), Bytes.of("-x"), Ttl.NONE)),
+                                v3(Write.delete(Key.of("/a"))),
+                                v3(new Write.Delete(Key.of("/a"), Guard.modRevision(5))),
+                                v3(Write.put(Key.of("/a"), Bytes.parse("\"\\xff\\n\""), Ttl.NONE)))
                         .stream()
                         .map(request -> TEXT.etcdctl(request).orElseThrow())
                         .map(line -> line.replace(program, "")))
@@ -180,10 +182,10 @@ class RequestTextTest {
                         "printf '%s\\n' 'mod(\"/a\") = \"5\"' '' 'del -- \"/a\"' '' 'get"
                                 + " --keys-only -- \"/a\"' '' | txn",
                         "printf '%s\\n' '' 'put -- \"/a\" \"\\xff\\n\"' '' '' | txn");
-        assertThat(TEXT.etcdctl(v3(new Write.Set(Key.of("/a"), Bytes.of("1"), ten))))
+        assertThat(TEXT.etcdctl(v3(Write.put(Key.of("/a"), Bytes.of("1"), ten))))
                 .contains("LEASE=$(%slease grant 10 | cut -d' ' -f2); %sput --lease=\"$LEASE\" /a 1"
                         .formatted(program, program));
-        assertThat(V3.of(new Write.CreateDirectory(Key.of("/d"), ten))).isEmpty();
+        assertThat(V3.of(new DirectoryWrite.Create(Key.of("/d"), ten))).isEmpty();
     }
 
     @Test
@@ -264,7 +266,7 @@ class RequestTextTest {
     }
 
     private static RawRequest set(String key, String value) {
-        return KeyRequests.of(new Write.Set(Key.of(key), Bytes.of(value), Ttl.NONE));
+        return KeyRequests.of(Write.put(Key.of(key), Bytes.of(value), Ttl.NONE));
     }
 
     private static List<String> words(String line) throws IOException, InterruptedException {

@@ -1,6 +1,7 @@
 package io.e3fx.app.terminal;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.e3fx.app.OneMember;
@@ -8,26 +9,24 @@ import io.e3fx.app.SharedMembers;
 import io.e3fx.app.SharedMembers.Kind;
 import io.e3fx.app.session.ClusterAccess;
 import io.e3fx.app.session.LoggedRequest;
-import io.e3fx.app.session.RunResult;
 import io.e3fx.app.session.Session;
-import io.e3fx.app.session.WriteResult;
 import io.e3fx.app.terminal.RequestText.Program;
 import io.e3fx.launcher.cli.eject.Quoting;
 import io.e3fx.launcher.client.AccountChange;
 import io.e3fx.launcher.client.ApiVersion;
 import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.ClientOptions;
-import io.e3fx.launcher.client.Condition;
 import io.e3fx.launcher.client.Credentials;
 import io.e3fx.launcher.client.Endpoint;
+import io.e3fx.launcher.client.Guard;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
-import io.e3fx.launcher.client.Listing;
-import io.e3fx.launcher.client.RefusedException;
 import io.e3fx.launcher.client.Ttl;
 import io.e3fx.launcher.client.Write;
+import io.e3fx.launcher.client.WriteOutcome;
 import io.e3fx.launcher.client.http.RawRequest;
 import io.e3fx.launcher.client.v3.V3Client;
+import io.e3fx.testkit.Writes;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
@@ -100,20 +99,20 @@ class V3LinesIT {
                 Bytes.of("-x 'y' \"z\" $HOME\n\\"),
                 Bytes.EMPTY,
                 Bytes.parse("\"\\x00\\xff\\x80\u00fc\ud83d\ude00\""))) {
-            run(program, new Write.Set(Key.of("/a/b"), value, Ttl.NONE));
+            run(program, Write.put(Key.of("/a/b"), value, Ttl.NONE));
             assertThat(node("/a/b").flatMap(KeyNode::value)).contains(value);
         }
-        run(program, new Write.Set(Key.of("no slash"), Bytes.of("1"), Ttl.NONE));
+        run(program, Write.put(Key.of("no slash"), Bytes.of("1"), Ttl.NONE));
         assertThat(value("no slash")).contains("1");
 
-        run(program, new Write.Create(Key.of("/a/b"), Bytes.of("not new"), Ttl.NONE));
-        run(program, new Write.Update(Key.of("/a/none"), Bytes.of("not there"), Ttl.NONE));
+        run(program, Write.create(Key.of("/a/b"), Bytes.of("not new"), Ttl.NONE));
+        run(program, Write.update(Key.of("/a/none"), Bytes.of("not there"), Ttl.NONE));
         assertThat(value("/a/none")).isEmpty();
-        run(program, new Write.Create(Key.of("/a/-c"), Bytes.of("new"), Ttl.NONE));
+        run(program, Write.create(Key.of("/a/-c"), Bytes.of("new"), Ttl.NONE));
         assertThat(value("/a/-c")).contains("new");
 
         KeyNode before = node("/a/-c").orElseThrow();
-        run(program, new Write.Set(Key.of("/a/-c"), Bytes.of("theirs"), new Ttl.Seconds(100)));
+        run(program, Write.put(Key.of("/a/-c"), Bytes.of("theirs"), new Ttl.Seconds(100)));
         assertThat(node("/a/-c").flatMap(KeyNode::ttl)).isPresent();
         run(program, V3.save(before, Bytes.of("mine")).orElseThrow());
         assertThat(value("/a/-c")).contains("theirs");
@@ -121,15 +120,15 @@ class V3LinesIT {
         run(program, V3.save(now, Bytes.of("mine")).orElseThrow());
         assertThat(value("/a/-c")).contains("mine");
         assertThat(node("/a/-c").flatMap(KeyNode::ttl)).isPresent();
-        run(program, new Write.Refresh(Key.of("/a/-c"), new Ttl.Seconds(5000), Optional.empty()));
+        run(program, new Write.SetTtl(Key.of("/a/-c"), new Ttl.Seconds(5000), Guard.PRESENT));
         assertThat(node("/a/-c").flatMap(KeyNode::ttl).orElseThrow().toSeconds())
                 .isGreaterThan(4000);
 
-        run(program, new Write.DeleteIf(Key.of("/a/-c"), Condition.prevIndex(1)));
+        run(program, new Write.Delete(Key.of("/a/-c"), Guard.modRevision(1)));
         assertThat(value("/a/-c")).contains("mine");
-        run(program, new Write.Delete(Key.of("/a/-c")));
+        run(program, Write.delete(Key.of("/a/-c")));
         assertThat(value("/a/-c")).isEmpty();
-        run(program, new Write.DeleteTree(Key.of("/a")));
+        run(program, new Write.DeletePrefix(Key.of("/a")));
         assertThat(value("/a/b")).isEmpty();
         assertThat(value("no slash")).contains("1");
     }
@@ -138,9 +137,9 @@ class V3LinesIT {
     @EnumSource
     void readCommandsReturnAllMatchingKeys(Kind kind) throws Exception {
         start(kind);
-        client.write(new Write.Set(Key.of("/a/b"), Bytes.of("one"), Ttl.NONE));
-        client.write(new Write.Set(Key.of("/ab"), Bytes.of("two"), Ttl.NONE));
-        client.write(new Write.Set(Key.of("c"), Bytes.of("three"), Ttl.NONE));
+        Writes.applied(client, Write.put(Key.of("/a/b"), Bytes.of("one"), Ttl.NONE));
+        Writes.applied(client, Write.put(Key.of("/ab"), Bytes.of("two"), Ttl.NONE));
+        Writes.applied(client, Write.put(Key.of("c"), Bytes.of("three"), Ttl.NONE));
         assertThat(run(Program.ETCDCTL, V3.read(Key.of("/ab")))).isEqualTo("/ab\ntwo\n");
         assertThat(run(Program.ETCDCTL, V3.readBelow(Key.of("/a")))).isEqualTo("/a/b\none\n");
         assertThat(run(Program.ETCDCTL, V3.readBelow(Key.ROOT))).isEqualTo("/a/b\none\n/ab\ntwo\nc\nthree\n");
@@ -159,7 +158,7 @@ class V3LinesIT {
         ask("auth/enable", "{}");
         hasAuth = true;
         text = new RequestText(text.endpoint(), Optional.of("root"), Optional.empty());
-        run(program, new Write.Create(Key.of("/a"), Bytes.of("1"), new Ttl.Seconds(100)));
+        run(program, Write.create(Key.of("/a"), Bytes.of("1"), new Ttl.Seconds(100)));
         text = new RequestText(text.endpoint());
         assertThat(run(Program.ETCDCTL, V3.read(Key.of("/a")))).isEmpty();
         client.close();
@@ -175,22 +174,22 @@ class V3LinesIT {
         List<LoggedRequest> sent = new CopyOnWriteArrayList<>();
         ClusterAccess access = ClusterAccess.of(List.of(text.endpoint())).with(ApiVersion.V3);
         try (Session session = new Session(access, _ -> {}, _ -> {}, sent::add)) {
-            assertThat(session.keys().write(new Write.Set(Key.of("/a"), Bytes.of("1"), Ttl.NONE)))
-                    .isInstanceOf(WriteResult.Done.class);
-            client.write(new Write.Set(Key.of("/a"), Bytes.of("2"), Ttl.NONE));
+            assertThat(session.keys().write(Write.put(Key.of("/a"), Bytes.of("1"), Ttl.NONE)))
+                    .isInstanceOf(WriteOutcome.Applied.class);
+            Writes.applied(client, Write.put(Key.of("/a"), Bytes.of("2"), Ttl.NONE));
             RawRequest write = sent.stream()
                     .map(LoggedRequest::request)
                     .filter(request -> request.path().equals("/v3/kv/txn"))
                     .findFirst()
                     .orElseThrow();
-            assertThat(session.run(write)).isInstanceOf(RunResult.Answered.class);
+            assertThatNoException().isThrownBy(() -> session.run(write));
             assertThat(value("/a")).contains("1");
             for (LoggedRequest request : sent) {
                 assertThat(request.isRepeatable()).isTrue();
-                assertThat(session.run(request.request())).isInstanceOf(RunResult.Answered.class);
+                assertThatNoException().isThrownBy(() -> session.run(request.request()));
             }
         }
-        client.write(new Write.Set(Key.of("/a"), Bytes.of("2"), Ttl.NONE));
+        Writes.applied(client, Write.put(Key.of("/a"), Bytes.of("2"), Ttl.NONE));
         for (LoggedRequest request : sent) {
             run(Program.CURL, request.request());
             run(Program.ETCDCTL, request.request());
@@ -230,20 +229,6 @@ class V3LinesIT {
     }
 
     private Optional<KeyNode> node(String path) throws Exception {
-        try {
-            return Optional.of(client.list(Key.of(path), new Listing() {
-                        @Override
-                        public void begin() {}
-
-                        @Override
-                        public void child(KeyNode child) {}
-
-                        @Override
-                        public void received(long bytes) {}
-                    })
-                    .value());
-        } catch (RefusedException _) {
-            return Optional.empty();
-        }
+        return client.keys().read(Key.of(path)).node();
     }
 }

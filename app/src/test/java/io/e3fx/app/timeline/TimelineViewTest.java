@@ -16,7 +16,6 @@ import io.e3fx.app.session.KeyspaceSession;
 import io.e3fx.app.session.MemberView;
 import io.e3fx.app.session.MemberView.Standing;
 import io.e3fx.app.session.ProblemTexts;
-import io.e3fx.app.session.Result;
 import io.e3fx.app.session.Session;
 import io.e3fx.app.session.WriteCaution;
 import io.e3fx.app.session.WriteProbe;
@@ -181,8 +180,8 @@ class TimelineViewTest {
             }
 
             @Override
-            public Result<Duration> send(Endpoint member) {
-                return new Result.Done<>(Duration.ofMillis(1));
+            public Duration send(Endpoint member) {
+                return Duration.ofMillis(1);
             }
         };
     }

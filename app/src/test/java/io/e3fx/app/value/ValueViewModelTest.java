@@ -2,12 +2,12 @@ package io.e3fx.app.value;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.e3fx.app.formats.Format;
-import io.e3fx.app.formats.FormatCheck;
 import io.e3fx.app.fx.Background;
 import io.e3fx.app.fx.FxMailbox;
 import io.e3fx.app.fx.Texts;
 import io.e3fx.app.kubernetes.Samples;
+import io.e3fx.keyspace.syntax.Format;
+import io.e3fx.keyspace.syntax.FormatCheck;
 import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.Scheduler;

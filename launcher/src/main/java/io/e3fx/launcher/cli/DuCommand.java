@@ -5,11 +5,9 @@ import io.e3fx.launcher.client.ClientLimits;
 import io.e3fx.launcher.client.ClientOptions;
 import io.e3fx.launcher.client.Credentials;
 import io.e3fx.launcher.client.Endpoint;
-import io.e3fx.launcher.client.ErrorCode;
 import io.e3fx.launcher.client.EtcdException;
 import io.e3fx.launcher.client.FailureText;
 import io.e3fx.launcher.client.Key;
-import io.e3fx.launcher.client.RefusedException;
 import io.e3fx.launcher.client.http.RawRequest;
 import io.e3fx.launcher.client.tls.TlsFiles;
 import io.e3fx.launcher.client.v2.V2Client;
@@ -224,8 +222,7 @@ final class DuCommand implements Callable<Integer> {
                             (keys, known) ->
                                     status(String.format(Locale.ROOT, "Scanned %,d of %,d keys", keys, known)));
         } catch (EtcdException e) {
-            boolean isCompacted =
-                    e instanceof RefusedException refused && refused.error().is(ErrorCode.EVENT_INDEX_CLEARED);
+            boolean isCompacted = e.is(EtcdException.Reason.COMPACTED);
             throw new CommandFailure(
                     ExitCode.FAILED,
                     isCompacted

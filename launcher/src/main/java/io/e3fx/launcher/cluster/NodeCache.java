@@ -10,6 +10,7 @@ import io.e3fx.launcher.client.EtcdException;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.Ttl;
 import io.e3fx.launcher.client.Write;
+import io.e3fx.launcher.client.WriteOutcome;
 import io.e3fx.launcher.client.v2.Health;
 import io.e3fx.launcher.client.v2.ReadOption;
 import io.e3fx.launcher.client.v2.V2Client;
@@ -201,10 +202,18 @@ public final class NodeCache {
         }
         try (V3Client client = new V3Client(List.of(member.endpoint()), ClientOptions.defaults())) {
             for (int i = 0; i < ROUNDS; i++) {
-                client.write(new Write.Set(Key.of("/training"), Bytes.of("value " + i), Ttl.NONE));
+                write(client, Write.put(Key.of("/training"), Bytes.of("value " + i), Ttl.NONE));
                 client.exists(Key.of("/training"));
             }
-            client.write(new Write.Delete(Key.of("/training")));
+            write(client, Write.delete(Key.of("/training")));
+        }
+    }
+
+    private static void write(V3Client client, Write write) throws EtcdException {
+        switch (client.keys().write(write)) {
+            case WriteOutcome.Rejected(EtcdException failure) -> throw failure;
+            case WriteOutcome.Unknown(EtcdException failure) -> throw failure;
+            case WriteOutcome.Applied _, WriteOutcome.Conflict _ -> {}
         }
     }
 

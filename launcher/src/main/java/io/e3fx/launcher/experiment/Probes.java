@@ -3,8 +3,8 @@ package io.e3fx.launcher.experiment;
 import com.google.protobuf.ByteString;
 import io.e3fx.launcher.client.ClientLimits;
 import io.e3fx.launcher.client.ClientOptions;
-import io.e3fx.launcher.client.ErrorCode;
 import io.e3fx.launcher.client.EtcdException;
+import io.e3fx.launcher.client.EtcdException.Reason;
 import io.e3fx.launcher.client.RefusedException;
 import io.e3fx.launcher.client.admin.AdminClient;
 import io.e3fx.launcher.client.admin.RaftStatus;
@@ -99,7 +99,7 @@ final class Probes implements AutoCloseable {
             var _ = client.calls().ask(V3Method.RANGE, range);
             return Optional.of(true);
         } catch (RefusedException e) {
-            return e.error().is(ErrorCode.UNAUTHORIZED) ? Optional.empty() : Optional.of(false);
+            return e.is(Reason.PERMISSION_DENIED) ? Optional.empty() : Optional.of(false);
         } catch (EtcdException _) {
             return Optional.of(false);
         }

@@ -2,15 +2,14 @@ package io.e3fx.launcher.usage;
 
 import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.Endpoint;
-import io.e3fx.launcher.client.ErrorCode;
 import io.e3fx.launcher.client.EtcdException;
+import io.e3fx.launcher.client.KeyNode;
 import io.e3fx.launcher.client.Maintenance;
 import io.e3fx.launcher.client.RefusedException;
 import io.e3fx.launcher.client.Reply;
-import io.e3fx.launcher.client.v3.PrefixPages;
+import io.e3fx.launcher.client.Scan;
 import io.e3fx.launcher.client.v3.V3Client;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -52,26 +51,31 @@ public final class ClusterScan {
     /**
      * Scans the readable keys of a prefix at the current revision. Interrupt the thread to cancel.
      *
-     * @throws RefusedException with {@link ErrorCode#EVENT_INDEX_CLEARED} if that revision is compacted meanwhile
+     * @throws RefusedException with {@code COMPACTED} if that revision is compacted meanwhile
      */
     public Usage run(Bytes prefix, char separator, Progress progress) throws EtcdException, InterruptedException {
         Reply<Boolean> start = client.confirm();
         long revision = start.etcdIndex().orElseThrow();
         Optional<Maintenance.Status> status = status(start.endpoint());
-        PrefixPages pages = new PrefixPages(client, prefix, revision);
         UsageTally tally = new UsageTally(prefix, separator);
-        long keys = 0;
-        while (pages.hasNext()) {
-            long beganNanos = client.calls().scheduler().nanoTime();
-            List<PrefixPages.Entry> page = pages.next();
-            Duration took = Duration.ofNanos(client.calls().scheduler().nanoTime() - beganNanos);
-            page.forEach(entry -> tally.add(entry.key(), entry.valueBytes(), entry.version(), 0));
-            keys += page.size();
-            progress.scanned(keys, pages.knownKeys());
-            if (pages.hasNext()) {
-                pause.sleep(took.multipliedBy(PAUSE_FACTOR));
+        Scan.Coverage coverage = client.at(revision).keys().scan(Scan.inSmallPages(prefix), new Scan.Sink() {
+            private long keys;
+
+            @Override
+            public void entry(KeyNode entry) {
+                tally.add(entry.key().bytes(), entry.value().orElseThrow().size(), entry.version(), 0);
+                keys++;
             }
-        }
+
+            @Override
+            public void pageEnded(Scan.Page page) throws InterruptedException {
+                progress.scanned(keys, page.knownKeys());
+                if (!page.isLast()) {
+                    pause.sleep(page.latency().multipliedBy(PAUSE_FACTOR));
+                }
+            }
+        });
+        boolean isRestricted = !coverage.unreadable().isEmpty();
         UsageNode root = tally.finish();
         Optional<Space> space = Optional.empty();
         if (status.isPresent()) {
@@ -80,7 +84,7 @@ public final class ClusterScan {
                     status.get().bytes(),
                     status.get().bytesInUse(),
                     root.bytes(),
-                    prefix.isEmpty() && !pages.isRestricted(),
+                    prefix.isEmpty() && !isRestricted,
                     reported.isPresent() ? reported : quotas.read(start.endpoint())));
         }
         return new Usage(
@@ -89,7 +93,7 @@ public final class ClusterScan {
                 tally.largest(),
                 tally.mostRewritten(),
                 Optional.of(start.endpoint()),
-                pages.isRestricted(),
+                isRestricted,
                 space);
     }
 

@@ -7,7 +7,6 @@ import com.google.protobuf.ByteString;
 import io.e3fx.json.JsonObject;
 import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.ClientOptions;
-import io.e3fx.launcher.client.ErrorCode;
 import io.e3fx.launcher.client.EtcdException;
 import io.e3fx.launcher.client.RefusedException;
 import io.e3fx.launcher.client.v3.V3Client;
@@ -161,7 +160,7 @@ class DuIT {
         assertThatThrownBy(() -> compacting.run(Bytes.EMPTY, '/', (_, _) -> {}))
                 .isInstanceOfSatisfying(
                         RefusedException.class,
-                        refused -> assertThat(refused.error().is(ErrorCode.EVENT_INDEX_CLEARED))
+                        refused -> assertThat(refused.is(EtcdException.Reason.COMPACTED))
                                 .isTrue());
     }
 

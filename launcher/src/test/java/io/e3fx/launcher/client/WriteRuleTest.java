@@ -4,9 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpServer;
+import io.e3fx.launcher.client.EtcdException.Reason;
 import io.e3fx.launcher.client.http.RawRequest;
 import io.e3fx.launcher.client.v2.V2Client;
 import io.e3fx.launcher.client.v3.V3Client;
+import io.e3fx.launcher.client.v3.V3Method;
+import io.e3fx.messages.TxnRequest;
+import io.e3fx.testkit.Writes;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -14,6 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -47,15 +52,18 @@ class WriteRuleTest {
 
     @Test
     void noWriteOfEitherApiIsSentOverAReadOnlyConnection() {
-        Write write = new Write.Set(Key.of("/a"), Bytes.of("1"), Ttl.NONE);
+        Write write = Write.put(Key.of("/a"), Bytes.of("1"), Ttl.NONE);
         try (ClusterClient v2 = new V2Client(endpoints, READ_ONLY);
-                ClusterClient v3 = new V3Client(endpoints, READ_ONLY)) {
-            for (ClusterClient client : List.of(v2, v2.via(endpoints.getFirst()), v3)) {
-                assertThatThrownBy(() -> client.write(write))
+                V3Client v3 = new V3Client(endpoints, READ_ONLY)) {
+            List<ThrowingCallable> writes = List.of(
+                    () -> Writes.applied(v2, write),
+                    () -> Writes.applied(v2.via(endpoints.getFirst()), write),
+                    () -> v3.calls().ask(V3Method.TXN, TxnRequest.getDefaultInstance()));
+            for (ThrowingCallable call : writes) {
+                assertThatThrownBy(call)
                         .isInstanceOfSatisfying(
                                 RefusedException.class,
-                                e -> assertThat(e.error().is(ErrorCode.READ_ONLY))
-                                        .isTrue());
+                                e -> assertThat(e.is(Reason.READ_ONLY)).isTrue());
             }
         }
         assertThat(received).isEmpty();

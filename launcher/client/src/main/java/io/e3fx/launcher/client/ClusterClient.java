@@ -1,8 +1,7 @@
 package io.e3fx.launcher.client;
 
-import java.time.Duration;
+import io.e3fx.launcher.client.EtcdException.Reason;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * A client for the keys and members of one cluster, over either etcd API. Thread-safe. Requests block, throw a subclass
@@ -30,42 +29,14 @@ public interface ClusterClient extends AutoCloseable {
      */
     ClusterClient via(Endpoint endpoint);
 
-    /**
-     * Reads a directory and streams its children to the listing. Fails with {@link ErrorCode#KEY_NOT_FOUND} if the path
-     * does not exist.
-     *
-     * @return the directory without its children, or the key if the path is a key
-     */
-    Reply<KeyNode> list(Key directory, Listing listing) throws EtcdException, InterruptedException;
-
-    /**
-     * Reads, in few requests, the values that a listing has omitted. The result has no TTLs, and lacks the keys that do not
-     * exist or that the user may not read. A directory marker is an ordinary key. Empty for an API whose listings omit nothing.
-     */
-    default List<KeyNode> readAll(List<Key> keys) throws EtcdException, InterruptedException {
-        return List.of();
-    }
-
-    /** The remaining TTL of a lease, at least one second; absent if the user may not read it, or the API has no leases. */
-    default Optional<Duration> leaseTtl(long lease) throws EtcdException, InterruptedException {
-        return Optional.empty();
-    }
-
-    Reply<Event> write(Write write) throws EtcdException, InterruptedException;
-
-    /** Atomic writes of several keys; absent where the API has none. */
-    default Optional<Transactional> transactions() {
-        return Optional.empty();
-    }
-
-    /** The changes of a key from this index on, oldest first, up to now. */
-    List<Event> changes(Key key, long since) throws EtcdException, InterruptedException;
+    /** Returns access to the keys with {@linkplain Retries#brief brief retries}, valid until this client is closed. */
+    KeyAccess keys();
 
     /**
      * Watches a directory recursively. The caller closes the stream.
      *
      * @param since the first index to report; 0 for only future changes
-     * @throws RefusedException with {@link ErrorCode#EVENT_INDEX_CLEARED}, here or from the stream, if that index is no
+     * @throws RefusedException with {@link Reason#COMPACTED}, here or from the stream, if that index is no
      *     longer in the history
      */
     WatchStream follow(Key directory, long since) throws EtcdException, InterruptedException;
@@ -105,11 +76,6 @@ public interface ClusterClient extends AutoCloseable {
 
     /** Returns access to users and roles, valid until this client is closed. */
     AccountAccess accounts();
-
-    /** Reads the user's permissions again, where the client caches them, and returns whether the readable keys changed. */
-    default boolean refreshPermissions() throws EtcdException, InterruptedException {
-        return false;
-    }
 
     /** Aborts all requests in flight. Does nothing for a client created by {@link #via}. */
     @Override

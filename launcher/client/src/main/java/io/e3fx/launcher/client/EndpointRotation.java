@@ -1,5 +1,6 @@
 package io.e3fx.launcher.client;
 
+import io.e3fx.launcher.client.EtcdException.Reason;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.net.SocketTimeoutException;
@@ -60,7 +61,7 @@ public final class EndpointRotation {
      * Tries each endpoint until one responds.
      *
      * @param isRead whether the request may be retried even if it might have been executed
-     * @throws RefusedException with {@link ErrorCode#READ_ONLY}, without sending, for a write on a read-only connection
+     * @throws RefusedException with {@link Reason#READ_ONLY}, without sending, for a write on a read-only connection
      */
     public <T> T ask(boolean isRead, Question<T> question) throws EtcdException, InterruptedException {
         if (!isRead && !writing.allowsWrites()) {

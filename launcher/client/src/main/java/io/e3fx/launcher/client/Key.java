@@ -115,16 +115,6 @@ public record Key(Bytes bytes, char separator, boolean isOwn) implements Compara
         return bytes.slice(bytes.lastIndexOf(separator) + 1, bytes.size());
     }
 
-    /** Whether the v2 API omits this key from listings: its name begins with an underscore. */
-    public boolean isHidden() {
-        return bytes.has(bytes.lastIndexOf(separator) + 1, '_');
-    }
-
-    /** Whether this key or a directory above it is hidden. */
-    public boolean isInHidden() {
-        return isHidden() || ancestors().stream().anyMatch(Key::isHidden);
-    }
-
     /**
      * Returns the key with the same name in another directory.
      *

@@ -1,5 +1,6 @@
 package io.e3fx.launcher.client;
 
+import io.e3fx.launcher.client.EtcdException.Reason;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -17,7 +18,7 @@ public interface LeaseAccess {
     /**
      * Reads a lease; absent when there is none.
      *
-     * @throws RefusedException with {@link ErrorCode#UNAUTHORIZED} when the user may not read all of its keys
+     * @throws RefusedException with {@link Reason#PERMISSION_DENIED} when the user may not read all of its keys
      */
     Optional<Lease> read(long id) throws EtcdException, InterruptedException;
 

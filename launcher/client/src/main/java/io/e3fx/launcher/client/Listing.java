@@ -2,6 +2,22 @@ package io.e3fx.launcher.client;
 
 /** Receives the children of a directory as they arrive. Called on the requesting thread, in response order. */
 public interface Listing {
+    /** Discards the children. */
+    Listing NONE = new Listing() {
+        @Override
+        public void begin() {}
+
+        @Override
+        public void child(KeyNode child) {}
+
+        @Override
+        public void received(long bytes) {}
+
+        @Override
+        public boolean wantsValues() {
+            return false;
+        }
+    };
 
     /**
      * Called when a response starts. Called again after a failover, in which case the earlier children must be
@@ -12,23 +28,11 @@ public interface Listing {
     /** Receives one child. A directory does not include its own children. */
     void child(KeyNode child);
 
-    /** A part of the listed keys that the user may not read, so keys may exist in it. Only a {@link SubtreeListing} reports it. */
-    default void unreadable(KeyRange range) {}
-
     /**
      * Whether the values of keys are wanted. If not, the v3 API lists keys without values and TTLs, and since etcd 3.7 also
      * without leases: such a key may expire although its lease is 0.
      */
     default boolean wantsValues() {
-        return true;
-    }
-
-    /**
-     * Whether to fetch this key's TTL, which may cost an extra request per key. Applies only if values are wanted.
-     *
-     * @param child the key, still without its TTL
-     */
-    default boolean wantsTime(KeyNode child) {
         return true;
     }
 

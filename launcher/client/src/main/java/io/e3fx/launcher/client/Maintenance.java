@@ -1,12 +1,13 @@
 package io.e3fx.launcher.client;
 
+import io.e3fx.launcher.client.EtcdException.Reason;
 import java.io.IOException;
 import java.util.List;
 import java.util.OptionalLong;
 
 /**
  * Maintenance operations on members. Thread-safe; blocks as {@link ClusterClient} does. While authentication is
- * enabled, users without the root role are rejected with {@link ErrorCode#UNAUTHORIZED}.
+ * enabled, users without the root role are rejected with {@link Reason#PERMISSION_DENIED}.
  */
 public interface Maintenance {
 
@@ -66,7 +67,7 @@ public interface Maintenance {
     /**
      * Discards superseded versions and deleted keys before the given revision, which itself stays readable.
      *
-     * @throws RefusedException with {@link ErrorCode#EVENT_INDEX_CLEARED} if the revision is already compacted
+     * @throws RefusedException with {@link Reason#COMPACTED} if the revision is already compacted
      */
     void compact(long index) throws EtcdException, InterruptedException;
 

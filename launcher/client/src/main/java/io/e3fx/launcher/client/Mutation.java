@@ -34,15 +34,18 @@ public record Mutation(List<Group> groups) {
         public static Group of(Write... writes) {
             return new Group(List.of(writes));
         }
+    }
 
-        /**
-         * Whether the group only creates or removes empty directories, which is a no-op where directories are prefixes.
-         */
-        public boolean isImpliedByKeys() {
-            return writes.stream()
-                    .allMatch(write -> write instanceof Write.DeleteDirectory
-                            || (write instanceof Write.CreateDirectory
-                                    && write.ttl().time().isEmpty()));
-        }
+    /** The outcome of one write. A write that was not sent, or that failed only because of its group, has none. */
+    public record Step(int groupIndex, Write write, WriteOutcome outcome) {}
+
+    /** Receives the progress of a mutation, possibly on several threads. */
+    @FunctionalInterface
+    public interface Listener {
+        /** Receives the outcomes of one request. */
+        void completed(List<Step> steps);
+
+        /** Called before each write by a store without revisions, where old values cannot be read afterwards. */
+        default void beforeWrite(Write write) {}
     }
 }

@@ -12,14 +12,14 @@ public final class OutcomeUnknownException extends EtcdException {
     private final transient Optional<EtcdError> error;
 
     OutcomeUnknownException(Attempt attempt, Throwable cause) {
-        super(attempt.toString(), cause);
+        super(Reason.OUTCOME_UNKNOWN, attempt.toString(), cause);
         this.attempt = attempt;
         this.error = Optional.empty();
     }
 
     /** Creates an exception for a server error that leaves the outcome open. */
     public OutcomeUnknownException(Endpoint endpoint, EtcdError error) {
-        super(endpoint + ": " + error);
+        super(Reason.OUTCOME_UNKNOWN, endpoint + ": " + error);
         this.attempt = new Attempt(endpoint, Attempt.Kind.FAULT, error.toString(), OptionalInt.of(error.httpStatus()));
         this.error = Optional.of(error);
     }

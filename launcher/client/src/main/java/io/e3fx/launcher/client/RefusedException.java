@@ -1,25 +1,47 @@
 package io.e3fx.launcher.client;
 
-/** A member rejected the request with an API error. Nothing was changed, and a retry would fail in the same way. */
-public final class RefusedException extends EtcdException {
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
 
+/** The request was rejected by the rules of the API. Nothing was changed, and a retry would be rejected too. */
+public final class RefusedException extends EtcdException {
     private static final long serialVersionUID = 1L;
 
     private final transient EtcdError error;
-    private final transient Endpoint endpoint;
+    private final transient Optional<Endpoint> endpoint;
 
     public RefusedException(EtcdError error, Endpoint endpoint) {
-        super(error.toString());
+        this(error, Optional.of(endpoint));
+    }
+
+    /** A rejection by the client itself. */
+    public RefusedException(EtcdError error) {
+        this(error, Optional.empty());
+    }
+
+    private RefusedException(EtcdError error, Optional<Endpoint> endpoint) {
+        super(error.is(Reason.NO_QUORUM) ? Reason.REJECTED : error.reason(), error.toString());
         this.error = error;
         this.endpoint = endpoint;
+    }
+
+    public static RefusedException notFound(Key key) {
+        return new RefusedException(new EtcdError(
+                Reason.NOT_FOUND,
+                404,
+                OptionalInt.empty(),
+                "Key not found",
+                Optional.of(key.toString()),
+                OptionalLong.empty()));
     }
 
     public EtcdError error() {
         return error;
     }
 
-    /** Returns the endpoint that responded. */
-    public Endpoint endpoint() {
+    /** The endpoint that responded; absent if the client itself has rejected the request. */
+    public Optional<Endpoint> endpoint() {
         return endpoint;
     }
 }

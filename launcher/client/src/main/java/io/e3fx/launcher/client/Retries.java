@@ -1,5 +1,6 @@
 package io.e3fx.launcher.client;
 
+import io.e3fx.launcher.client.EtcdException.Reason;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -18,9 +19,6 @@ public final class Retries {
         /** Sends the request and waits for the response. */
         T call() throws EtcdException, InterruptedException;
     }
-
-    /** One attempt, whose outcome may be unknown. */
-    public static final Retries NONE = new Retries(Scheduler.SYSTEM, Duration.ZERO, false, () -> true);
 
     private static final Duration BRIEF_TIMEOUT = Duration.ofSeconds(3);
 
@@ -52,9 +50,9 @@ public final class Retries {
         return new Retries(scheduler, TASK_TIMEOUT, true, isCancelled);
     }
 
-    /** Whether unknown outcomes are resolved at all. */
-    public boolean resolves() {
-        return timeout.isPositive();
+    /** The same timeout for reads that complete a write, which are repeated even if a user is waiting. */
+    public Retries awaiting() {
+        return new Retries(scheduler, timeout, true, isCancelled);
     }
 
     /** Sends a read. */
@@ -78,9 +76,7 @@ public final class Retries {
      */
     public <T> T write(Call<T> write, Predicate<T> isApplied, Call<Optional<T>> lookup, boolean isGuarded)
             throws EtcdException, InterruptedException {
-        if (!resolves()) {
-            return write.call();
-        }
+
         Backoff backoff = new Backoff();
         @Nullable OutcomeUnknownException unknown = null;
         while (true) {
@@ -100,8 +96,8 @@ public final class Retries {
                 }
                 return applied.orElseThrow(() -> lost);
             } catch (RefusedException rejected) {
-                if (rejected.error().isNoSpace()) {
-                    unknown = new OutcomeUnknownException(rejected.endpoint(), rejected.error());
+                if (rejected.is(Reason.NO_SPACE)) {
+                    unknown = new OutcomeUnknownException(rejected.endpoint().orElseThrow(), rejected.error());
                 }
                 if (unknown == null) {
                     throw rejected;

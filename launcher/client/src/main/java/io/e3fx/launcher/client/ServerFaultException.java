@@ -26,7 +26,7 @@ public final class ServerFaultException extends IOException {
     public ServerFaultException(EtcdError error, String problem) {
         super(problem);
         this.status = error.httpStatus();
-        this.lacksQuorum = error.is(ErrorCode.RAFT_INTERNAL);
+        this.lacksQuorum = error.is(EtcdException.Reason.NO_QUORUM);
     }
 
     int status() {

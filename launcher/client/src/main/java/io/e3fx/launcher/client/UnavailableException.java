@@ -14,8 +14,16 @@ public final class UnavailableException extends EtcdException {
     private final transient List<Attempt> attempts;
 
     public UnavailableException(List<Attempt> attempts, Throwable cause) {
-        super(attempts.stream().map(Attempt::toString).collect(Collectors.joining("; ")), cause);
+        super(reasonOf(attempts), attempts.stream().map(Attempt::toString).collect(Collectors.joining("; ")), cause);
         this.attempts = List.copyOf(attempts);
+    }
+
+    private static Reason reasonOf(List<Attempt> attempts) {
+        List<Attempt.Kind> kinds = attempts.stream().map(Attempt::kind).toList();
+        if (kinds.contains(Attempt.Kind.NO_QUORUM)) {
+            return Reason.NO_QUORUM;
+        }
+        return kinds.contains(Attempt.Kind.OTHER_CLUSTER) ? Reason.OTHER_CLUSTER : Reason.UNREACHABLE;
     }
 
     /** The endpoints that were tried, in that order, and what went wrong with each. */

@@ -12,7 +12,7 @@ public final class UnexpectedReplyException extends EtcdException {
     private final int httpStatus;
 
     public UnexpectedReplyException(Endpoint endpoint, int httpStatus, String problem) {
-        super(endpoint + ": HTTP " + httpStatus + ": " + problem);
+        super(Reason.NOT_ETCD, endpoint + ": HTTP " + httpStatus + ": " + problem);
         this.endpoint = endpoint;
         this.httpStatus = httpStatus;
     }

@@ -1,5 +1,6 @@
 package io.e3fx.launcher.client;
 
+import io.e3fx.launcher.client.EtcdException.Reason;
 import io.e3fx.launcher.client.v2.V2Client;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -22,7 +23,7 @@ public interface WatchStream extends AutoCloseable {
      *
      * @param index one that the watched member has applied
      * @return false if the stream ended first
-     * @throws RefusedException with {@link ErrorCode#EVENT_INDEX_CLEARED} if the events are no longer available, or the
+     * @throws RefusedException with {@link Reason#COMPACTED} if the events are no longer available, or the
      *     member does not confirm that there are no more
      */
     default boolean catchUp(long index, Consumer<? super Event> sink) throws EtcdException, InterruptedException {

@@ -3,13 +3,13 @@ package io.e3fx.launcher.client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.e3fx.launcher.client.EtcdException.Reason;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -74,7 +74,8 @@ class RetriesTest {
 
     @Test
     void aWriteThatExceedsTheQuotaMayHaveBeenApplied() throws Exception {
-        EtcdException noSpace = new RefusedException(error("etcdserver: mvcc: database space exceeded"), MEMBER);
+        EtcdException noSpace = new RefusedException(
+                EtcdError.of(Reason.NO_SPACE, 429, "etcdserver: mvcc: database space exceeded"), MEMBER);
 
         assertThat(write(TASK, true, noSpace, FOUND)).isEqualTo(FOUND);
         assertThatThrownBy(() -> write(TASK, true, noSpace, NOT_FOUND)).isSameAs(noSpace);
@@ -95,6 +96,6 @@ class RetriesTest {
     }
 
     private static EtcdError error(String message) {
-        return new EtcdError(500, OptionalInt.empty(), message, Optional.empty(), OptionalLong.empty());
+        return EtcdError.of(Reason.REJECTED, 500, message);
     }
 }

@@ -1,7 +1,7 @@
 package io.e3fx.launcher.cli.ctl;
 
 import io.e3fx.launcher.client.Bytes;
-import io.e3fx.launcher.client.Condition;
+import io.e3fx.launcher.client.Guard;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
@@ -12,7 +12,7 @@ final class ConditionOptions {
     private ConditionOptions() {}
 
     /** Returns the condition, if any. As in etcdctl, an empty value and index 0 are treated as not set. */
-    static Optional<Condition> condition(@Nullable String prevValue, long prevIndex) throws CtlException {
+    static Optional<Guard.Matches> condition(@Nullable String prevValue, long prevIndex) throws CtlException {
         if (prevIndex < 0) {
             throw CtlException.arguments("the index must not be negative: " + prevIndex);
         }
@@ -20,6 +20,6 @@ final class ConditionOptions {
         OptionalLong index = prevIndex > 0 ? OptionalLong.of(prevIndex) : OptionalLong.empty();
         return value.isEmpty() && index.isEmpty()
                 ? Optional.empty()
-                : Optional.of(new Condition(index, value.map(Bytes::of)));
+                : Optional.of(new Guard.Matches(index, value.map(Bytes::of)));
     }
 }

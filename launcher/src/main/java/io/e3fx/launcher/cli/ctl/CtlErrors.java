@@ -1,6 +1,7 @@
 package io.e3fx.launcher.cli.ctl;
 
 import io.e3fx.launcher.client.Attempt;
+import io.e3fx.launcher.client.ClientException;
 import io.e3fx.launcher.client.EtcdException;
 import io.e3fx.launcher.client.OutcomeUnknownException;
 import io.e3fx.launcher.client.RefusedException;
@@ -28,6 +29,7 @@ final class CtlErrors {
     static String summary(EtcdException e) {
         return switch (e) {
             case RefusedException refused -> refused.error().toString();
+            case ClientException _ -> e.details();
             case UnexpectedReplyException _ ->
                 "client: response is invalid json. The endpoint is probably not valid etcd cluster endpoint";
             case UnavailableException unavailable ->

@@ -1,8 +1,8 @@
 package io.e3fx.launcher.cli.ctl;
 
-import io.e3fx.launcher.client.Condition;
 import io.e3fx.launcher.client.EtcdException;
 import io.e3fx.launcher.client.Event;
+import io.e3fx.launcher.client.Guard;
 import io.e3fx.launcher.client.Reply;
 import io.e3fx.launcher.client.v2.V2Client;
 import java.util.ArrayList;
@@ -58,14 +58,14 @@ final class RmCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException {
         return ctl.existingKey(arguments, session -> {
             String key = Arguments.key(arguments);
-            Optional<Condition> condition = ConditionOptions.condition(prevValue, prevIndex);
+            Optional<Guard.Matches> condition = ConditionOptions.condition(prevValue, prevIndex);
             ctl.output().changedKey(session.ask(client -> remove(client, key, condition)));
             return CtlExitCode.OK;
         });
     }
 
     /** With a condition, a member ignores the other flags and rejects a directory. */
-    private Reply<Event> remove(V2Client client, String key, Optional<Condition> condition)
+    private Reply<Event> remove(V2Client client, String key, Optional<Guard.Matches> condition)
             throws EtcdException, InterruptedException {
         if (condition.isPresent()) {
             return client.compareAndDelete(key, condition.get());

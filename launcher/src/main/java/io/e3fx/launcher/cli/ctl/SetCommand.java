@@ -1,6 +1,6 @@
 package io.e3fx.launcher.cli.ctl;
 
-import io.e3fx.launcher.client.Condition;
+import io.e3fx.launcher.client.Guard;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -53,7 +53,7 @@ final class SetCommand implements Callable<Integer> {
         return ctl.keys(session -> {
             String key = Arguments.key(arguments);
             String value = Arguments.value(arguments, ctl.console().in());
-            Optional<Condition> condition = ConditionOptions.condition(prevValue, prevIndex);
+            Optional<Guard.Matches> condition = ConditionOptions.condition(prevValue, prevIndex);
             ctl.output()
                     .changed(session.ask(client -> condition.isPresent()
                             ? client.compareAndSwap(key, value, condition.get(), time.ttl())

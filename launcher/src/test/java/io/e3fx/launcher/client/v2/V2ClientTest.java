@@ -9,11 +9,11 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import io.e3fx.launcher.client.Attempt;
 import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.ClientLimits;
-import io.e3fx.launcher.client.Condition;
 import io.e3fx.launcher.client.Endpoint;
-import io.e3fx.launcher.client.ErrorCode;
 import io.e3fx.launcher.client.EtcdError;
+import io.e3fx.launcher.client.EtcdException;
 import io.e3fx.launcher.client.FakeMember;
+import io.e3fx.launcher.client.Guard;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
 import io.e3fx.launcher.client.Listing;
@@ -139,16 +139,17 @@ class V2ClientTest {
             client.create("/k", "", Ttl.NONE);
             client.update("/k", "v", Ttl.NONE);
             client.refresh("/k", new Ttl.Seconds(9));
-            client.refresh("/k", new Ttl.Seconds(9), Condition.prevIndex(5));
-            client.compareAndSwap("/k", "v", Condition.prevIndex(7), Ttl.NONE);
-            client.compareAndSwap("/k", "v", new Condition(OptionalLong.of(7), Optional.of(Bytes.of("a b"))), Ttl.NONE);
+            client.refresh("/k", new Ttl.Seconds(9), Guard.modRevision(5));
+            client.compareAndSwap("/k", "v", Guard.modRevision(7), Ttl.NONE);
+            client.compareAndSwap(
+                    "/k", "v", new Guard.Matches(OptionalLong.of(7), Optional.of(Bytes.of("a b"))), Ttl.NONE);
             client.createInOrder("/q", "v", Ttl.NONE);
             client.mkdir("/d", Ttl.NONE);
             client.updateDirectory("/d", new Ttl.Seconds(5));
             client.delete("/k");
             client.deleteDirectory("/d");
             client.deleteRecursively("/d");
-            client.compareAndDelete("/k", Condition.prevValue(Bytes.of("é")));
+            client.compareAndDelete("/k", Guard.value(Bytes.of("é")));
 
             assertThat(member.requests().stream().map(r -> r.line().replace(" HTTP/1.1", "") + " " + r.body()))
                     .containsExactly(
@@ -196,9 +197,14 @@ class V2ClientTest {
 
             assertThat(refused.error())
                     .isEqualTo(new EtcdError(
-                            404, OptionalInt.of(100), "Key not found", Optional.of("/foo"), OptionalLong.of(7)));
+                            EtcdException.Reason.NOT_FOUND,
+                            404,
+                            OptionalInt.of(100),
+                            "Key not found",
+                            Optional.of("/foo"),
+                            OptionalLong.of(7)));
             assertThat(refused).hasMessage("100: Key not found (/foo) [7]");
-            assertThat(refused.endpoint()).isEqualTo(member.endpoint());
+            assertThat(refused.endpoint()).contains(member.endpoint());
         }
     }
 

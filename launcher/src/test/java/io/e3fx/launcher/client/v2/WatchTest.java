@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.e3fx.launcher.client.ClientLimits;
-import io.e3fx.launcher.client.ErrorCode;
 import io.e3fx.launcher.client.Event;
 import io.e3fx.launcher.client.FakeMember;
 import io.e3fx.launcher.client.Key;

@@ -6,16 +6,18 @@ import io.e3fx.launcher.client.Action;
 import io.e3fx.launcher.client.ApiVersion;
 import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.ClusterClient;
-import io.e3fx.launcher.client.Condition;
 import io.e3fx.launcher.client.Credentials;
-import io.e3fx.launcher.client.ErrorCode;
+import io.e3fx.launcher.client.EtcdException.Reason;
 import io.e3fx.launcher.client.Event;
+import io.e3fx.launcher.client.Guard;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.Scheduler;
 import io.e3fx.launcher.client.Ttl;
 import io.e3fx.launcher.client.WatchStream;
 import io.e3fx.launcher.client.Write;
+import io.e3fx.launcher.client.v2.ErrorCode;
 import io.e3fx.launcher.client.v2.V2Client;
+import io.e3fx.testkit.Writes;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,13 +33,13 @@ interface BothApisContract extends ContractPart {
         V2Client client = (V2Client) servers().client(ApiVersion.V2, options());
         long created = client.create("/two/a", "1", Ttl.NONE).value().node().modRevision();
         assertRejected(() -> client.create("/two/a", "2", Ttl.NONE), ErrorCode.KEY_EXISTS);
-        client.compareAndSwap("/two/a", "2 & \u00fc", Condition.prevIndex(created), Ttl.NONE);
-        assertRejected(() -> client.compareAndDelete("/two/a", Condition.prevIndex(created)), ErrorCode.COMPARE_FAILED);
+        client.compareAndSwap("/two/a", "2 & \u00fc", Guard.modRevision(created), Ttl.NONE);
+        assertRejected(() -> client.compareAndDelete("/two/a", Guard.modRevision(created)), ErrorCode.COMPARE_FAILED);
         assertRejected(() -> client.deleteDirectory("/two"), ErrorCode.DIRECTORY_NOT_EMPTY);
         assertThat(client.get("/two/a").value().value()).contains(Bytes.of("2 & \u00fc"));
-        assertThat(connect().readAll(List.of(Key.of("/two/a")))).isEmpty();
+        assertThat(connect().keys().readAll(List.of(Key.of("/two/a")))).isEmpty();
         client.deleteRecursively("/two");
-        assertRejected(() -> client.get("/two/a"), ErrorCode.KEY_NOT_FOUND);
+        assertRejected(() -> client.get("/two/a"), Reason.NOT_FOUND);
     }
 
     @ParameterizedTest
@@ -69,7 +71,7 @@ interface BothApisContract extends ContractPart {
                         var _ = watch.next();
                     }
                 },
-                ErrorCode.EVENT_INDEX_CLEARED);
+                Reason.COMPACTED);
     }
 
     @ParameterizedTest
@@ -95,13 +97,12 @@ interface BothApisContract extends ContractPart {
         ClusterClient user = servers().client(api, options().withCredentials(Servers.ANNA));
         ClusterClient mistyped = servers().client(api, options().withCredentials(new Credentials("anna", "wrong")));
         assertThat(set(user, "/app/mine/k", Ttl.NONE)).isPositive();
-        assertRejected(() -> set(user, "/app/other", Ttl.NONE), ErrorCode.UNAUTHORIZED);
-        assertRejected(() -> set(mistyped, "/app/mine/k", Ttl.NONE), ErrorCode.UNAUTHORIZED);
+        assertRejected(() -> set(user, "/app/other", Ttl.NONE), Reason.PERMISSION_DENIED);
+        assertRejected(() -> set(mistyped, "/app/mine/k", Ttl.NONE), Reason.PERMISSION_DENIED);
     }
 
     private static long set(ClusterClient client, String key, Ttl ttl) throws Exception {
-        return client.write(new Write.Set(Key.of(key), Bytes.of("v"), ttl))
-                .value()
+        return Writes.applied(client, Write.put(Key.of(key), Bytes.of("v"), ttl))
                 .node()
                 .modRevision();
     }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import io.e3fx.launcher.client.ClientOptions;
-import io.e3fx.launcher.client.ErrorCode;
+import io.e3fx.launcher.client.EtcdException.Reason;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.RefusedException;
 import io.e3fx.launcher.client.UnavailableException;
@@ -86,8 +86,7 @@ class ChangeStreamTest {
         assertThatThrownBy(this::catchUp)
                 .isInstanceOfSatisfying(
                         RefusedException.class,
-                        refused -> assertThat(refused.error().is(ErrorCode.EVENT_INDEX_CLEARED))
-                                .isTrue());
+                        refused -> assertThat(refused.is(Reason.COMPACTED)).isTrue());
     }
 
     @Test

@@ -9,13 +9,14 @@ import io.e3fx.launcher.client.Action;
 import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.ClientOptions;
 import io.e3fx.launcher.client.Endpoint;
-import io.e3fx.launcher.client.ErrorCode;
 import io.e3fx.launcher.client.EtcdException;
+import io.e3fx.launcher.client.EtcdException.Reason;
 import io.e3fx.launcher.client.Event;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
 import io.e3fx.launcher.client.Listing;
 import io.e3fx.launcher.client.RefusedException;
+import io.e3fx.launcher.client.Scan;
 import io.e3fx.launcher.client.Ttl;
 import io.e3fx.launcher.client.WatchStream;
 import io.e3fx.launcher.client.Write;
@@ -25,6 +26,7 @@ import io.e3fx.launcher.cluster.RealEtcdCluster;
 import io.e3fx.messages.PutRequest;
 import io.e3fx.messages.RequestOp;
 import io.e3fx.messages.TxnRequest;
+import io.e3fx.testkit.Writes;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -132,7 +134,7 @@ class ClusterLoadIT {
                         .ifPresent(found -> rangeEnds.add(found.group())));
         Children children = new Children(true);
         try (V3Client recorded = new V3Client(writer.endpoints(), options)) {
-            recorded.list(Key.of("/windows"), children);
+            recorded.keys().list(Key.of("/windows"), children);
         }
         assertThat(children.values().stream().sorted().toList())
                 .isEqualTo(keys.stream().sorted().toList());
@@ -166,7 +168,7 @@ class ClusterLoadIT {
         for (int count : List.of(MAX_TXN_OPS, MAX_TXN_OPS + 1, 100)) {
             List<String> keys = names(count, i -> "/ops" + count + "/" + i);
             put(keys);
-            assertThat(client.readAll(keys.stream().map(Key::of).toList()))
+            assertThat(client.keys().readAll(keys.stream().map(Key::of).toList()))
                     .extracting(node -> node.value().orElseThrow().text())
                     .isEqualTo(keys);
         }
@@ -179,15 +181,16 @@ class ClusterLoadIT {
         List<Key> keys =
                 names(16, "/rows/%02d"::formatted).stream().map(Key::of).toList();
         for (Key key : keys) {
-            writer.write(new Write.Set(key, Bytes.of("x".repeat(10_000)), Ttl.of(Duration.ofSeconds(600))));
+            Writes.applied(writer, Write.put(key, Bytes.of("x".repeat(10_000)), Ttl.of(Duration.ofSeconds(600))));
         }
         Children children = list("/rows", new Children(false));
         assertThat(children.nodes).hasSize(16).allMatch(node -> node.lease() != 0);
         assertThat(children.bytes).isLessThan(2000);
         assertThat(requests).hasValue(2);
-        assertThat(client.readAll(keys)).extracting(KeyNode::key).isEqualTo(keys);
+        assertThat(client.keys().readAll(keys)).extracting(KeyNode::key).isEqualTo(keys);
         assertThat(requests).hasValue(3);
-        assertThat(client.leaseTtl(children.nodes.getFirst().lease())).isPresent();
+        assertThat(client.keys().leaseExpiration(children.nodes.getFirst().lease()))
+                .isPresent();
         assertThat(requests).hasValue(4);
     }
 
@@ -205,8 +208,10 @@ class ClusterLoadIT {
                 change(() -> set("/export/zz"));
             }
         };
-        assertThat(client.listAtOneRevision(List.of(Key.of("/export")), children))
-                .isEqualTo(revision);
+        assertThat(client.keys()
+                        .scan(Scan.atOneRevision(List.of(Key.of("/export"))), children)
+                        .revision())
+                .hasValue(revision);
         assertThat(children.values().stream().sorted().toList())
                 .isEqualTo(keys.stream().sorted().toList());
         assertThat(children.bytes).isLessThan(1_000_000);
@@ -220,11 +225,10 @@ class ClusterLoadIT {
                 });
             }
         };
-        assertThatThrownBy(() -> client.listAtOneRevision(List.of(Key.of("/export")), compacting))
+        assertThatThrownBy(() -> client.keys().scan(Scan.atOneRevision(List.of(Key.of("/export"))), compacting))
                 .isInstanceOfSatisfying(
                         RefusedException.class,
-                        refused -> assertThat(refused.error().is(ErrorCode.EVENT_INDEX_CLEARED))
-                                .isTrue());
+                        refused -> assertThat(refused.is(Reason.COMPACTED)).isTrue());
     }
 
     @ParameterizedTest
@@ -233,7 +237,7 @@ class ClusterLoadIT {
         connect(kind);
         Bytes value = Bytes.of(new byte[1_000_000]);
         for (int i = 0; i < 20; i++) {
-            writer.write(new Write.Set(Key.of("/heavy/" + i), value, Ttl.NONE));
+            Writes.applied(writer, Write.put(Key.of("/heavy/" + i), value, Ttl.NONE));
         }
         Children children = new Children(true) {
             @Override
@@ -242,7 +246,7 @@ class ClusterLoadIT {
                 super.received(total);
             }
         };
-        client.listAtOneRevision(List.of(Key.of("/heavy")), children);
+        client.keys().scan(Scan.atOneRevision(List.of(Key.of("/heavy"))), children);
         assertThat(children.nodes).hasSize(20);
     }
 
@@ -262,7 +266,7 @@ class ClusterLoadIT {
             requests.set(0);
             for (int i = 0; i < 10; i++) {
                 long lease = KeyExpirations.grant(writer.calls(), 600);
-                writer.write(new Write.Set(Key.of("/leased/" + i), Bytes.of("v"), new Ttl.OnLease(lease)));
+                Writes.applied(writer, Write.put(Key.of("/leased/" + i), Bytes.of("v"), new Ttl.OnLease(lease)));
                 KeyNode node = until(watch, "/leased/" + i).getLast().node();
                 assertThat(node.lease()).isEqualTo(lease);
                 assertThat(node.expiration()).isEmpty();
@@ -281,7 +285,7 @@ class ClusterLoadIT {
         try (WatchStream watch = client.follow(Key.of("/queue"), 0)) {
             requests.set(0);
             for (String key : keys) {
-                writer.write(new Write.Delete(Key.of(key)));
+                Writes.applied(writer, Write.delete(Key.of(key)));
                 assertThat(until(watch, key)).hasSize(1);
             }
             assertThat(watch.next().orElseThrow().node().key()).isEqualTo(Key.of("/queue/jobs"));
@@ -299,7 +303,7 @@ class ClusterLoadIT {
         list("/locks", new Children(false));
         try (WatchStream watch = client.follow(Key.ROOT, 0)) {
             for (String key : keys) {
-                writer.write(new Write.Delete(Key.of(key)));
+                Writes.applied(writer, Write.delete(Key.of(key)));
             }
             long last = set("/zz-last");
             requests.set(0);
@@ -374,14 +378,13 @@ class ClusterLoadIT {
     }
 
     private long set(String key) throws EtcdException, InterruptedException {
-        return writer.write(new Write.Set(Key.of(key), Bytes.of("v"), Ttl.NONE))
-                .value()
+        return Writes.applied(writer, Write.put(Key.of(key), Bytes.of("v"), Ttl.NONE))
                 .node()
                 .modRevision();
     }
 
     private Children list(String directory, Children children) throws Exception {
-        client.list(Key.of(directory), children);
+        client.keys().list(Key.of(directory), children);
         return children;
     }
 
@@ -394,7 +397,7 @@ class ClusterLoadIT {
         return events;
     }
 
-    private static class Children implements Listing {
+    private static class Children implements Listing, Scan.Sink {
         final List<KeyNode> nodes = new ArrayList<>();
         final boolean wantsValues;
         long bytes;
@@ -423,6 +426,16 @@ class ClusterLoadIT {
         @Override
         public void received(long total) {
             bytes = total;
+        }
+
+        @Override
+        public void entry(KeyNode entry) {
+            child(entry);
+        }
+
+        @Override
+        public void pageEnded(Scan.Page page) {
+            received(bytes + page.bytes());
         }
 
         @Override

@@ -18,7 +18,9 @@ import io.e3fx.launcher.client.WatchStream;
 import io.e3fx.launcher.client.Write;
 import io.e3fx.launcher.client.v2.Health;
 import io.e3fx.launcher.client.v2.V2Client;
+import io.e3fx.messages.PutRequest;
 import io.e3fx.messages.RangeRequest;
+import io.e3fx.testkit.Writes;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -29,14 +31,18 @@ import org.junit.jupiter.api.Test;
 /** What the kit simulates instead of running Raft. These tests do not repair the cluster, so they run last. */
 interface ConsensusContract extends ContractPart {
 
-    Write PUT = new Write.Set(Key.of("/consensus/k"), Bytes.of("v"), Ttl.NONE);
+    Write PUT = Write.put(Key.of("/consensus/k"), Bytes.of("v"), Ttl.NONE);
+    PutRequest RAW_PUT = PutRequest.newBuilder()
+            .setKey(Pairs.bytes(PUT.key().bytes()))
+            .setValue(Pairs.bytes(PUT.value()))
+            .build();
 
     @Test
     @Order(Integer.MAX_VALUE - 2)
     default void learnerReplicatesButServesOnlySerializableReads() throws Exception {
         Endpoint learner = servers().addLearner();
         V3Client client = connect();
-        client.write(PUT);
+        Writes.applied(client, PUT);
         servers().await("the learner has the key", () -> localCount(client, learner) == 1);
 
         assertThat(client.members().value()).hasSize(4);
@@ -44,7 +50,7 @@ interface ConsensusContract extends ContractPart {
         assertThatThrownBy(client.via(learner)::confirm).hasMessageContaining(V3Calls.LEARNER);
         Endpoint voter = servers().endpoints().getFirst();
         try (V3Client both = new V3Client(List.of(learner, voter), options())) {
-            assertThat(both.write(PUT).endpoint()).isEqualTo(voter);
+            assertThat(both.calls().ask(V3Method.PUT, RAW_PUT).endpoint()).isEqualTo(voter);
         }
     }
 
@@ -59,7 +65,7 @@ interface ConsensusContract extends ContractPart {
         long lease = connect().leases().grant(Duration.ofSeconds(300));
         long term = connect().confirm().raftTerm().orElseThrow();
         for (ApiVersion api : ApiVersion.values()) {
-            servers().client(api, options()).via(follower).write(PUT);
+            Writes.applied(servers().client(api, options()).via(follower), PUT);
         }
         ClusterClient v2 = servers().client(ApiVersion.V2, options()).via(follower);
         try (WatchStream watch = v2.follow(Key.ROOT, 0)) {
@@ -67,10 +73,11 @@ interface ConsensusContract extends ContractPart {
             Endpoint next = servers().awaitLeader();
 
             V3Client v3 = connect();
-            assertThat(v3.write(PUT).raftTerm().orElseThrow()).isGreaterThan(term);
+            assertThat(v3.calls().ask(V3Method.PUT, RAW_PUT).raftTerm().orElseThrow())
+                    .isGreaterThan(term);
             assertThat(v3.leases().renew(lease)).isEqualTo(Duration.ofSeconds(300));
             assertThat(v2.via(next).stats().value().role()).isEqualTo(MemberStats.Role.LEADER);
-            KeyNode written = v2.write(PUT).value().node();
+            KeyNode written = Writes.applied(v2, PUT).node();
             assertThat(watch.next().orElseThrow().node()).isEqualTo(written);
         }
     }
@@ -80,7 +87,7 @@ interface ConsensusContract extends ContractPart {
     default void memberWithoutAQuorumServesOnlyLocalReads() throws Exception {
         Endpoint survivor = servers().awaitLeader();
         for (ApiVersion api : ApiVersion.values()) {
-            servers().client(api, options()).via(survivor).write(PUT);
+            Writes.applied(servers().client(api, options()).via(survivor), PUT);
         }
         servers().endpoints().stream()
                 .filter(member -> !member.equals(survivor))
@@ -97,7 +104,7 @@ interface ConsensusContract extends ContractPart {
         assertThat(v2.health().value()).isNotEqualTo(Health.HEALTHY);
         // Concurrently, because each may take the server's request timeout.
         try (ExecutorService threads = options().scheduler().executor("request")) {
-            List<Callable<Object>> requests = List.of(v2::confirm, v3::confirm, () -> v3.write(PUT));
+            List<Callable<Object>> requests = List.of(v2::confirm, v3::confirm, () -> Writes.applied(v3, PUT));
             assertThat(threads.invokeAll(requests))
                     .allSatisfy(request -> assertThat(request.exceptionNow())
                             .isInstanceOfSatisfying(

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.e3fx.launcher.client.ClientOptions;
 import io.e3fx.launcher.client.ClusterIdentity;
+import io.e3fx.launcher.client.EtcdException.Reason;
 import io.e3fx.launcher.client.RefusedException;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 
@@ -24,6 +25,13 @@ interface ContractPart {
     /** A client that checks the cluster's identity, as the app's clients do. */
     default V3Client connect(ClientOptions options) {
         return servers().v3(options.withCluster(new ClusterIdentity("/", options.scheduler())));
+    }
+
+    default void assertRejected(ThrowingCallable call, Reason reason) {
+        assertThatThrownBy(call)
+                .isInstanceOfSatisfying(
+                        RefusedException.class,
+                        rejected -> assertThat(rejected.reason()).isEqualTo(reason));
     }
 
     default void assertRejected(ThrowingCallable call, int code) {

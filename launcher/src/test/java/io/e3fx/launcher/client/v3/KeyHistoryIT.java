@@ -15,12 +15,12 @@ import io.e3fx.launcher.client.KeyHistory;
 import io.e3fx.launcher.client.KeyHistory.Coverage;
 import io.e3fx.launcher.client.KeyNode;
 import io.e3fx.launcher.client.Listing;
-import io.e3fx.launcher.client.RefusedException;
 import io.e3fx.launcher.client.Ttl;
 import io.e3fx.launcher.client.Watch.Scope;
 import io.e3fx.launcher.client.Write;
 import io.e3fx.launcher.etcdctl.Relay;
 import io.e3fx.testkit.TestKit;
+import io.e3fx.testkit.Writes;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -97,15 +97,15 @@ class KeyHistoryIT {
 
     @Test
     void otherKeysAreNotTransferred() throws Exception {
-        long first = set("/small/a", "1");
-        client.write(new Write.Delete(Key.of("/small/a")));
+        set("/small/a", "1");
+        Writes.applied(client, Write.delete(Key.of("/small/a")));
         fill("/other", 20, "x".repeat(20_000));
         long before = responseBytes();
         Past directory = past(client, "/small", Scope.SUBTREE);
         assertThat(directory.changes).containsExactly("CREATE /small/a null>1", "DELETE /small/a 1>null");
         assertThat(directory.coverage.isExhaustive()).isTrue();
         assertThat(past(client, "/small/a", Scope.KEY)).isEqualTo(directory);
-        assertThat(client.changes(Key.of("/small/a"), first)).hasSize(2);
+
         assumingThat(
                 kind == Kind.REAL, () -> assertThat(responseBytes() - before).isLessThan(20_000));
     }
@@ -163,10 +163,14 @@ class KeyHistoryIT {
 
     @Test
     void aKeyThatWasNeverWrittenNeedsNoWatch() throws Exception {
-        long since = set("/elsewhere", "");
+        set("/elsewhere", "");
         set("/elsewhere", "");
         REQUESTS.clear();
-        assertThat(client.changes(Key.of("/never"), since)).isEmpty();
+        Past past = past(client, "/never", Scope.KEY, 2);
+
+        assertThat(past.changes).isEmpty();
+        assertThat(past.coverage.isConfirmed()).isTrue();
+        assertThat(past.coverage.isCompacted()).isFalse();
         assertThat(watches()).isEmpty();
         assertThat(REQUESTS).hasSize(3);
     }
@@ -175,24 +179,25 @@ class KeyHistoryIT {
     void aPinnedClientReadsOneRevisionWithoutTtlsAndRejectsWrites() throws Exception {
         set("/then/sub/gone", "1");
         Key leased = Key.of("/then/leased");
-        KeyNode before = client.write(new Write.Set(leased, Bytes.of("old"), Ttl.of(Duration.ofMinutes(9))))
-                .value()
+        KeyNode before = Writes.applied(client, Write.put(leased, Bytes.of("old"), Ttl.of(Duration.ofMinutes(9))))
                 .node();
         ClusterClient pinned = client.at(before.modRevision());
-        client.write(new Write.DeleteTree(Key.of("/then")));
+        Writes.applied(client, new Write.DeletePrefix(Key.of("/then")));
         set("/then/leased", "new");
         long newest = set("/then/later", "new");
 
         REQUESTS.clear();
         assertThat(children(pinned, "/then", () -> null)).containsExactlyInAnyOrder("/then/leased=old", "/then/sub=");
-        KeyNode read = pinned.list(leased, new Children(() -> null)).value();
+        KeyNode read =
+                pinned.keys().list(leased, new Children(() -> null)).node().orElseThrow();
         assertThat(read.value()).hasValue(Bytes.of("old"));
         assertThat(read.lease()).isEqualTo(before.lease()).isNotZero();
         assertThat(read.expiration()).isEmpty();
-        assertThat(pinned.readAll(List.of(leased, Key.of("/then/later")))).containsExactly(read);
+        assertThat(pinned.keys().readAll(List.of(leased, Key.of("/then/later"))))
+                .containsExactly(read);
         assertThat(REQUESTS).isNotEmpty().allMatch(body -> body.contains("\"revision\":\"" + before.modRevision()));
 
-        assertThatThrownBy(() -> pinned.write(new Write.Delete(leased))).hasMessageContaining("read-only");
+        assertThatThrownBy(() -> Writes.applied(pinned, Write.delete(leased))).hasMessageContaining("read-only");
         assertThat(client.confirm().etcdIndex()).hasValue(newest);
         assertThatThrownBy(() -> children(client.at(newest + 1), "/", () -> null))
                 .hasMessageContaining("future revision");
@@ -210,7 +215,8 @@ class KeyHistoryIT {
         };
         // The root is read in several ranges.
         assertThatThrownBy(() -> children(pinned, "/", compact)).hasMessageContaining("compacted");
-        assertThatThrownBy(() -> pinned.readAll(List.of(Key.of("/pin/b")))).hasMessageContaining("compacted");
+        assertThatThrownBy(() -> pinned.keys().readAll(List.of(Key.of("/pin/b"))))
+                .hasMessageContaining("compacted");
         assertThatThrownBy(() -> children(pinned, "/pin", () -> null)).hasMessageContaining("compacted");
     }
 
@@ -219,14 +225,14 @@ class KeyHistoryIT {
     void aCompactionEndsTheHistory() throws Exception {
         long first = set("/a/key", "1");
         set("/a/key", "2");
-        client.write(new Write.Delete(Key.of("/a/key")));
+        Writes.applied(client, Write.delete(Key.of("/a/key")));
         set("/a/key", "3");
         set("/ab", "no part of it");
         long compacted = set("/a/b/c", "4");
         assertThat(past(client, "/a/key", Scope.KEY).changes)
                 .containsExactly(
                         "CREATE /a/key null>1", "SET /a/key 1>2", "DELETE /a/key 2>null", "CREATE /a/key null>3");
-        client.write(new Write.DeleteTree(Key.of("/a")));
+        Writes.applied(client, new Write.DeletePrefix(Key.of("/a")));
         assertThat(past(client, "/a/key", Scope.KEY).changes).hasSize(5).endsWith("DELETE /a/key 3>null");
 
         long newest = set("/a/key", "5");
@@ -240,7 +246,10 @@ class KeyHistoryIT {
         assertThat(past(client, "/a", Scope.SUBTREE, newest - compacted + 1).coverage)
                 .as("starting exactly at the compacted revision")
                 .isEqualTo(rest);
-        assertThatThrownBy(() -> client.changes(Key.of("/a/b/c"), first)).isInstanceOf(RefusedException.class);
+        assertThat(past(client, "/a/b/c", Scope.KEY, newest - first + 1)
+                        .coverage
+                        .isCompacted())
+                .isTrue();
     }
 
     @Test
@@ -249,8 +258,8 @@ class KeyHistoryIT {
         set("/app/mine/a", "1");
         set("/app/mine/b", "2");
         long revision = set("/app/other", "3");
-        client.write(new Write.Delete(Key.of("/app/mine/b")));
-        client.write(new Write.Delete(Key.of("/app/other")));
+        Writes.applied(client, Write.delete(Key.of("/app/mine/b")));
+        Writes.applied(client, Write.delete(Key.of("/app/other")));
         member.enableAuth();
         try (V3Client user = connect(member.options().withCredentials(new Credentials("anna", "pass")))) {
             assertThat(past(user, "/app/mine/a", Scope.KEY).changes).containsExactly("CREATE /app/mine/a null>1");
@@ -292,7 +301,7 @@ class KeyHistoryIT {
     private static List<String> children(ClusterClient reader, String directory, Callable<?> afterFirstPage)
             throws Exception {
         Children children = new Children(afterFirstPage);
-        reader.list(Key.of(directory), children);
+        reader.keys().list(Key.of(directory), children);
         return children.found;
     }
 
@@ -322,8 +331,7 @@ class KeyHistoryIT {
     }
 
     private static long set(String key, String value) throws Exception {
-        return client.write(new Write.Set(Key.of(key), Bytes.of(value), Ttl.NONE))
-                .value()
+        return Writes.applied(client, Write.put(Key.of(key), Bytes.of(value), Ttl.NONE))
                 .node()
                 .modRevision();
     }

@@ -1,33 +1,32 @@
 package io.e3fx.launcher.client.v3;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import io.e3fx.launcher.client.AccountAccess;
 import io.e3fx.launcher.client.AccountChange;
 import io.e3fx.launcher.client.Action;
 import io.e3fx.launcher.client.Bytes;
-import io.e3fx.launcher.client.Condition;
 import io.e3fx.launcher.client.Endpoint;
-import io.e3fx.launcher.client.ErrorCode;
+import io.e3fx.launcher.client.EtcdException.Reason;
 import io.e3fx.launcher.client.Event;
+import io.e3fx.launcher.client.Guard;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyHistory;
 import io.e3fx.launcher.client.KeyNode;
 import io.e3fx.launcher.client.Listing;
 import io.e3fx.launcher.client.MemberStats;
 import io.e3fx.launcher.client.Permission;
-import io.e3fx.launcher.client.RefusedException;
-import io.e3fx.launcher.client.Retries;
-import io.e3fx.launcher.client.Transactional;
 import io.e3fx.launcher.client.Ttl;
 import io.e3fx.launcher.client.Watch;
 import io.e3fx.launcher.client.WatchStream;
 import io.e3fx.launcher.client.Write;
+import io.e3fx.launcher.client.WriteOutcome;
+import io.e3fx.launcher.client.v2.DirectoryWrite;
 import io.e3fx.messages.PutRequest;
 import io.e3fx.messages.RequestOp;
 import io.e3fx.messages.TxnRequest;
+import io.e3fx.testkit.Writes;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -56,11 +55,7 @@ interface KeysContract extends ContractPart {
                 .extracting(KeyNode::value)
                 .containsExactly(Optional.of(Bytes.of("v /t/a")));
         assertThat(list(client, "/t/a-b").itself.value()).contains(Bytes.of("v /t/a-b"));
-        assertThatThrownBy(() -> list(client, "/t/none"))
-                .isInstanceOfSatisfying(
-                        RefusedException.class,
-                        refused -> assertThat(refused.error().is(ErrorCode.KEY_NOT_FOUND))
-                                .isTrue());
+        assertThat(client.keys().read(Key.of("/t/none")).node()).isEmpty();
     }
 
     @Test
@@ -71,13 +66,13 @@ interface KeysContract extends ContractPart {
         put(client, "/e3w/full", mark);
         put(client, "/e3w/full/a", "1");
         assertThat(withValues(client, "/e3w")).hasSize(2).allMatch(KeyNode::isDirectory);
-        assertThat(client.readAll(List.of(Key.of("/e3w/empty"))))
+        assertThat(client.keys().readAll(List.of(Key.of("/e3w/empty"))))
                 .singleElement()
                 .matches(KeyNode::isDirectoryMarker);
         assertThat(list(client, "/e3w/empty").names()).isEmpty();
         assertThat(list(client, "/e3w/full").names()).containsExactly("a");
-        client.write(new Write.DeleteDirectory(Key.of("/e3w/empty")));
-        client.write(new Write.DeleteTree(Key.of("/e3w/full")));
+        Writes.applied(client, Write.delete(Key.of("/e3w/empty")));
+        Writes.applied(client, new Write.DeletePrefix(Key.of("/e3w/full")));
         assertThat(list(client, "/").names()).doesNotContain("e3w/");
     }
 
@@ -105,7 +100,7 @@ interface KeysContract extends ContractPart {
                 .containsExactlyInAnyOrder("s:a", "s:b/c", "s");
         assertThat(list(client, directory.child("a")).nodes).hasSize(120);
         try (WatchStream watch = client.follow(directory, 0)) {
-            client.write(new Write.DeleteTree(directory.child("a")));
+            Writes.applied(client, new Write.DeletePrefix(directory.child("a")));
             put(client, "s:new", "4");
             List<String> events = new ArrayList<>();
             while (!events.contains("CREATE " + directory + ":new")) {
@@ -113,7 +108,7 @@ interface KeysContract extends ContractPart {
             }
             assertThat(events).hasSize(122).contains("DELETE " + directory + ":a/");
         }
-        client.write(new Write.DeleteTree(directory));
+        Writes.applied(client, new Write.DeletePrefix(directory));
         assertThat(list(client, "/").nodes).extracting(KeyNode::key).doesNotContain(directory);
     }
 
@@ -121,35 +116,34 @@ interface KeysContract extends ContractPart {
     default void writesCheckConditionsAndPreserveBinaryValues() throws Exception {
         V3Client client = connect();
         Bytes binary = Bytes.of(new byte[] {0, -1, 'a', -64, 10});
-        Event made =
-                client.write(new Write.Create(Key.of("/w/a"), binary, Ttl.NONE)).value();
+        Event made = Writes.applied(client, Write.create(Key.of("/w/a"), binary, Ttl.NONE));
         assertThat(made.action()).isEqualTo(Action.CREATE);
         assertThat(list(client, "/w/a").itself.value()).contains(binary);
-        conflicts(client, new Write.Create(Key.of("/w/a"), Bytes.of("2"), Ttl.NONE));
+        conflicts(client, Write.create(Key.of("/w/a"), Bytes.of("2"), Ttl.NONE));
         long index = made.node().modRevision();
-        Event swapped = client.write(new Write.Swap(
-                        Key.of("/w/a"), Bytes.of("2"), new Ttl.Unchanged(Optional.empty()), Condition.prevIndex(index)))
-                .value();
+        Event swapped = Writes.applied(
+                client,
+                new Write.Put(
+                        Key.of("/w/a"), Bytes.of("2"), new Ttl.Unchanged(Optional.empty()), Guard.modRevision(index)));
         assertThat(swapped.prevNode().orElseThrow().value()).contains(binary);
-        conflicts(client, new Write.Swap(Key.of("/w/a"), Bytes.of("3"), Ttl.NONE, Condition.prevIndex(index)));
-        conflicts(client, new Write.DeleteIf(Key.of("/w/a"), Condition.prevIndex(index)));
-        conflicts(client, new Write.Update(Key.of("/w/none"), Bytes.of("1"), Ttl.NONE));
-        assertRejected(() -> client.write(new Write.DeleteDirectory(Key.of("/w"))), ErrorCode.DIRECTORY_NOT_EMPTY);
-        assertThat(client.changes(Key.of("/w/a"), index))
+        conflicts(client, new Write.Put(Key.of("/w/a"), Bytes.of("3"), Ttl.NONE, Guard.modRevision(index)));
+        conflicts(client, new Write.Delete(Key.of("/w/a"), Guard.modRevision(index)));
+        conflicts(client, Write.update(Key.of("/w/none"), Bytes.of("1"), Ttl.NONE));
+        assertRejected(() -> Writes.applied(client, new DirectoryWrite.Delete(Key.of("/w"))), Reason.REJECTED);
+        assertThat(changes(client, Key.of("/w/a"), index))
                 .extracting(event -> event.node().value().orElse(Bytes.of("")))
                 .containsExactly(binary, Bytes.of("2"));
-        long before = client.write(new Write.Create(Key.of("/w/b"), Bytes.of("1"), Ttl.NONE))
-                .value()
+        long before = Writes.applied(client, Write.create(Key.of("/w/b"), Bytes.of("1"), Ttl.NONE))
                 .node()
                 .modRevision();
-        client.write(new Write.Delete(Key.of("/w/b")));
-        assertThat(client.changes(Key.of("/w/b"), before))
+        Writes.applied(client, Write.delete(Key.of("/w/b")));
+        assertThat(changes(client, Key.of("/w/b"), before))
                 .extracting(Event::action)
                 .as("of a key that came and went")
                 .containsExactly(Action.CREATE, Action.DELETE);
-        client.write(new Write.DeleteTree(Key.of("/w")));
-        conflicts(client, new Write.Delete(Key.of("/w/a")));
-        assertThat(client.changes(Key.of("/w/a"), swapped.node().modRevision() + 1))
+        Writes.applied(client, new Write.DeletePrefix(Key.of("/w")));
+        conflicts(client, Write.delete(Key.of("/w/a")));
+        assertThat(changes(client, Key.of("/w/a"), swapped.node().modRevision() + 1))
                 .extracting(Event::action)
                 .containsExactly(Action.DELETE);
     }
@@ -157,16 +151,17 @@ interface KeysContract extends ContractPart {
     @Test
     default void editKeepsTheLease() throws Exception {
         V3Client client = connect();
-        Event made = client.write(new Write.Set(Key.of("/lease/a"), Bytes.of("1"), new Ttl.Seconds(100)))
-                .value();
-        client.write(new Write.Swap(
-                Key.of("/lease/a"),
-                Bytes.of("2"),
-                new Ttl.Unchanged(Optional.empty()),
-                Condition.prevIndex(made.node().modRevision())));
+        Event made = Writes.applied(client, Write.put(Key.of("/lease/a"), Bytes.of("1"), new Ttl.Seconds(100)));
+        Writes.applied(
+                client,
+                new Write.Put(
+                        Key.of("/lease/a"),
+                        Bytes.of("2"),
+                        new Ttl.Unchanged(Optional.empty()),
+                        Guard.modRevision(made.node().modRevision())));
         assertThat(list(client, "/lease/a").itself.ttl().orElseThrow().toSeconds())
                 .isBetween(1L, 100L);
-        client.write(new Write.Set(Key.of("/lease/a"), Bytes.of("3"), Ttl.NONE));
+        Writes.applied(client, Write.put(Key.of("/lease/a"), Bytes.of("3"), Ttl.NONE));
         assertThat(list(client, "/lease/a").itself.ttl()).isEmpty();
     }
 
@@ -183,11 +178,11 @@ interface KeysContract extends ContractPart {
             assertThat(nextEvent(watch)).isEqualTo("CREATE /live/a/b");
             put(client, "/live/a", "3");
             assertThat(nextEvent(watch)).isEqualTo("SET /live/a own");
-            client.write(new Write.Delete(Key.of("/live/a/b")));
+            Writes.applied(client, Write.delete(Key.of("/live/a/b")));
             assertThat(nextEvent(watch)).isEqualTo("DELETE /live/a/b");
             assertThat(nextEvent(watch)).isEqualTo("DELETE /live/a/");
             assertThat(nextEvent(watch)).isEqualTo("SET /live/a");
-            client.write(new Write.Delete(Key.of("/live/a")));
+            Writes.applied(client, Write.delete(Key.of("/live/a")));
             assertThat(nextEvent(watch)).isEqualTo("DELETE /live/a");
             assertThat(nextEvent(watch)).isEqualTo("DELETE /live/");
         }
@@ -222,29 +217,29 @@ interface KeysContract extends ContractPart {
             assertThat(list(user, "/").names()).containsExactly("/app/");
             assertThat(list(user, "/app").names()).containsExactly("mine/");
             try (WatchStream watch = user.follow(Key.ROOT, 0)) {
-                user.write(new Write.Set(Key.of("/app/mine/b"), Bytes.of("2"), Ttl.NONE));
+                Writes.applied(user, Write.put(Key.of("/app/mine/b"), Bytes.of("2"), Ttl.NONE));
                 assertThat(nextEvent(watch)).isEqualTo("CREATE /app/mine/b");
             }
             assertRejected(
-                    () -> user.write(new Write.Set(Key.of("/zzz"), Bytes.of("2"), Ttl.NONE)), ErrorCode.UNAUTHORIZED);
-            user.write(new Write.Delete(Key.of("/app/mine/a")));
-            user.write(new Write.Delete(Key.of("/app/mine/b")));
-            user.write(new Write.DeleteDirectory(Key.of("/app/mine")));
+                    () -> Writes.applied(user, Write.put(Key.of("/zzz"), Bytes.of("2"), Ttl.NONE)),
+                    Reason.PERMISSION_DENIED);
+            Writes.applied(user, Write.delete(Key.of("/app/mine/a")));
+            Writes.applied(user, Write.delete(Key.of("/app/mine/b")));
 
-            long revision = user.write(new Write.Set(Key.of("/app/mine/c"), Bytes.of("3"), Ttl.NONE))
-                    .etcdIndex()
-                    .orElseThrow();
-            conflicts(user, new Write.DeleteTree(Key.of("/app/mine"), OptionalLong.of(revision - 1)));
-            user.write(new Write.DeleteTree(Key.of("/app/mine"), OptionalLong.of(revision)));
+            long revision = Writes.applied(user, Write.put(Key.of("/app/mine/c"), Bytes.of("3"), Ttl.NONE))
+                    .node()
+                    .modRevision();
+            conflicts(user, new Write.DeletePrefix(Key.of("/app/mine"), OptionalLong.of(revision - 1)));
+            Writes.applied(user, new Write.DeletePrefix(Key.of("/app/mine"), OptionalLong.of(revision)));
             assertThat(list(user, "/").names()).isEmpty();
 
             Permission ownKey = new Permission(new Permission.Keys.Key(Bytes.of("/app/mine")), Permission.Access.READ);
             AccountAccess accounts =
                     connect(options().withCredentials(Servers.ROOT)).accounts();
             accounts.apply(new AccountChange.Allow("mine", ownKey));
-            user.write(new Write.Set(Key.of("/app/mine/d"), Bytes.of("4"), Ttl.NONE));
+            Writes.applied(user, Write.put(Key.of("/app/mine/d"), Bytes.of("4"), Ttl.NONE));
             var _ = user.refreshPermissions();
-            user.write(new Write.DeleteTree(Key.of("/app/mine")));
+            Writes.applied(user, new Write.DeletePrefix(Key.of("/app/mine")));
             assertThat(list(user, "/").names()).isEmpty();
         }
     }
@@ -258,7 +253,7 @@ interface KeysContract extends ContractPart {
         V3Client client = recording(requests);
         List<KeyNode> children = withValues(client, "/large");
         try (WatchStream watch = client.follow(Key.of("/large"), 0)) {
-            writer.write(new Write.DeleteTree(Key.of("/large")));
+            Writes.applied(writer, new Write.DeletePrefix(Key.of("/large")));
             for (KeyNode child :
                     children.stream().sorted(Comparator.comparing(KeyNode::key)).toList()) {
                 assertThat(watch.next().orElseThrow().prevNode()).contains(child);
@@ -292,7 +287,7 @@ interface KeysContract extends ContractPart {
     default List<KeyNode> withValues(V3Client client, String directory) throws Exception {
         Children children = new Children();
         children.wantsValues = true;
-        client.list(Key.of(directory), children);
+        client.keys().list(Key.of(directory), children);
         return children.nodes;
     }
 
@@ -311,11 +306,20 @@ interface KeysContract extends ContractPart {
                         TxnRequest.newBuilder().addSuccess(op(key, value)).build());
     }
 
-    private static void conflicts(V3Client client, Write write) throws InterruptedException {
-        assertThat(client.transactions().orElseThrow().apply(write, Retries.NONE))
+    private static void conflicts(V3Client client, Write write) {
+        assertThat(client.keys().write(write))
                 .isInstanceOfSatisfying(
-                        Transactional.Outcome.Conflict.class,
-                        conflict -> assertThat(conflict.write()).isEqualTo(write));
+                        WriteOutcome.Conflict.class,
+                        conflict -> assertThat(conflict.key()).isEqualTo(write.key()));
+    }
+
+    private static List<Event> changes(V3Client client, Key key, long since) throws Exception {
+        List<Event> events = new ArrayList<>();
+        long revisions = client.confirm().etcdIndex().orElseThrow() - since + 1;
+        KeyHistory.Coverage coverage = client.past(key, Watch.Scope.KEY, revisions, events::add);
+        assertThat(coverage.isConfirmed()).isTrue();
+        assertThat(coverage.isCompacted()).isFalse();
+        return events;
     }
 
     private static String nextEvent(WatchStream watch) throws Exception {
@@ -330,7 +334,7 @@ interface KeysContract extends ContractPart {
 
     default Children list(V3Client client, Key directory) throws Exception {
         Children children = new Children();
-        children.itself = client.list(directory, children).value();
+        children.itself = client.keys().list(directory, children).node().orElseThrow();
         return children;
     }
 

@@ -10,12 +10,15 @@ import io.e3fx.launcher.client.EtcdException;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.Ttl;
 import io.e3fx.launcher.client.Write;
+import io.e3fx.testkit.Writes;
 import io.etcd.jetcd.api.KVGrpc;
 import io.etcd.jetcd.api.LeaseGrantRequest;
 import io.etcd.jetcd.api.LeaseGrantResponse;
 import io.etcd.jetcd.api.LeaseGrpc;
 import io.etcd.jetcd.api.LeaseRevokeRequest;
 import io.etcd.jetcd.api.LeaseRevokeResponse;
+import io.etcd.jetcd.api.RangeRequest;
+import io.etcd.jetcd.api.RangeResponse;
 import io.etcd.jetcd.api.TxnRequest;
 import io.etcd.jetcd.api.TxnResponse;
 import io.grpc.Server;
@@ -47,7 +50,8 @@ class LeaseCleanupTest {
                 .start();
         try (V3Client client =
                 new V3Client(Endpoint.parseList("http://127.0.0.1:" + server.getPort()), ClientOptions.defaults())) {
-            assertThatThrownBy(() -> client.write(new Write.Set(Key.of("/a"), Bytes.of("v"), new Ttl.Seconds(60))))
+            assertThatThrownBy(
+                            () -> Writes.applied(client, Write.put(Key.of("/a"), Bytes.of("v"), new Ttl.Seconds(60))))
                     .isInstanceOf(EtcdException.class)
                     .hasMessageContaining(message);
             assertThat(leases.isRevoked).isEqualTo(isRevoked);
@@ -61,6 +65,12 @@ class LeaseCleanupTest {
 
         FailingKv(Status status) {
             this.status = status;
+        }
+
+        @Override
+        public void range(RangeRequest request, StreamObserver<RangeResponse> response) {
+            response.onNext(RangeResponse.getDefaultInstance());
+            response.onCompleted();
         }
 
         @Override

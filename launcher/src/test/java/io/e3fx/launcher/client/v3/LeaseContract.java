@@ -3,7 +3,7 @@ package io.e3fx.launcher.client.v3;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.launcher.client.Bytes;
-import io.e3fx.launcher.client.ErrorCode;
+import io.e3fx.launcher.client.EtcdException.Reason;
 import io.e3fx.launcher.client.Event;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.Lease;
@@ -11,6 +11,7 @@ import io.e3fx.launcher.client.LeaseAccess;
 import io.e3fx.launcher.client.Ttl;
 import io.e3fx.launcher.client.WatchStream;
 import io.e3fx.launcher.client.Write;
+import io.e3fx.testkit.Writes;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
@@ -23,8 +24,8 @@ interface LeaseContract extends ContractPart {
             LeaseAccess leases = client.leases();
             assertThat(leases.ids()).isEmpty();
             long empty = leases.grant(Duration.ofSeconds(300));
-            client.write(new Write.Set(Key.of("/s/a"), Bytes.of("1"), new Ttl.Seconds(100)));
-            client.write(new Write.Set(Key.of("/forever"), Bytes.of("1"), Ttl.NONE));
+            Writes.applied(client, Write.put(Key.of("/s/a"), Bytes.of("1"), new Ttl.Seconds(100)));
+            Writes.applied(client, Write.put(Key.of("/forever"), Bytes.of("1"), Ttl.NONE));
             Lease timed = leases.ofKey(Key.of("/s/a")).orElseThrow();
             assertThat(timed.keys()).containsExactly(Key.of("/s/a"));
             assertThat(timed.keyCount()).isEqualTo(1);
@@ -57,9 +58,9 @@ interface LeaseContract extends ContractPart {
             long id = client.leases().grant(Duration.ofSeconds(300));
             LeaseAccess leases = reader.leases();
             assertThat(leases.ids()).containsExactly(id);
-            assertRejected(() -> leases.grant(Duration.ofSeconds(60)), ErrorCode.READ_ONLY);
-            assertRejected(() -> leases.renew(id), ErrorCode.READ_ONLY);
-            assertRejected(() -> leases.revoke(id), ErrorCode.READ_ONLY);
+            assertRejected(() -> leases.grant(Duration.ofSeconds(60)), Reason.READ_ONLY);
+            assertRejected(() -> leases.renew(id), Reason.READ_ONLY);
+            assertRejected(() -> leases.revoke(id), Reason.READ_ONLY);
             assertThat(leases.read(id)).isPresent();
         }
     }
@@ -67,8 +68,8 @@ interface LeaseContract extends ContractPart {
     @Test
     default void keysOfALeaseRequireReadPermission() throws Exception {
         try (V3Client root = connect()) {
-            root.write(new Write.Set(Key.of("/app/mine/a"), Bytes.of("1"), new Ttl.Seconds(100)));
-            root.write(new Write.Set(Key.of("/zzz"), Bytes.of("1"), new Ttl.Seconds(100)));
+            Writes.applied(root, Write.put(Key.of("/app/mine/a"), Bytes.of("1"), new Ttl.Seconds(100)));
+            Writes.applied(root, Write.put(Key.of("/zzz"), Bytes.of("1"), new Ttl.Seconds(100)));
             long others = root.leases().ofKey(Key.of("/zzz")).orElseThrow().id();
             servers().enableAuth();
             try (V3Client user = connect(options().withCredentials(Servers.ANNA))) {
@@ -79,7 +80,7 @@ interface LeaseContract extends ContractPart {
                         .containsExactly(Key.of("/app/mine/a"));
                 if (!servers().isRealEtcd()) {
                     // etcd 3.4.23 returns them to any user.
-                    assertRejected(() -> user.leases().read(others), ErrorCode.UNAUTHORIZED);
+                    assertRejected(() -> user.leases().read(others), Reason.PERMISSION_DENIED);
                 }
             }
         }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.Endpoint;
-import io.e3fx.launcher.client.ErrorCode;
+import io.e3fx.launcher.client.EtcdException.Reason;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyHistory;
 import io.e3fx.launcher.client.Maintenance;
@@ -15,6 +15,7 @@ import io.e3fx.launcher.client.Watch;
 import io.e3fx.launcher.client.Write;
 import io.e3fx.messages.AlarmRequest;
 import io.e3fx.messages.AlarmType;
+import io.e3fx.testkit.Writes;
 import java.util.List;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
@@ -37,7 +38,7 @@ interface MaintenanceContract extends ContractPart {
             maintenance.compact(newest);
             assertThat(client.past(Key.of("/big"), Watch.Scope.KEY, KeyHistory.DEFAULT_REVISIONS, _ -> {}))
                     .isEqualTo(new V3Client.Coverage(newest + 1, newest, true, true));
-            assertRejected(() -> maintenance.compact(newest), ErrorCode.EVENT_INDEX_CLEARED);
+            assertRejected(() -> maintenance.compact(newest), Reason.COMPACTED);
             for (Endpoint member : members) {
                 servers().await("the space is freed", () -> {
                     maintenance.defragment(member);
@@ -73,14 +74,14 @@ interface MaintenanceContract extends ContractPart {
     default void maintenanceRequiresRootAndAWritableClient() throws Exception {
         try (V3Client root = connect()) {
             Endpoint member = servers().endpoints().getFirst();
-            var _ = root.write(new Write.Set(Key.of("/a"), Bytes.of("1"), Ttl.NONE));
+            var _ = Writes.applied(root, Write.put(Key.of("/a"), Bytes.of("1"), Ttl.NONE));
             try (V3Client readOnly = connect(options().withWriting(() -> false))) {
-                assertRejected(() -> readOnly.maintenance().compact(2), ErrorCode.READ_ONLY);
-                assertRejected(() -> readOnly.maintenance().defragment(member), ErrorCode.READ_ONLY);
+                assertRejected(() -> readOnly.maintenance().compact(2), Reason.READ_ONLY);
+                assertRejected(() -> readOnly.maintenance().defragment(member), Reason.READ_ONLY);
             }
             servers().enableAuth();
             try (V3Client user = connect(options().withCredentials(Servers.ANNA))) {
-                assertRejected(() -> user.maintenance().defragment(member), ErrorCode.UNAUTHORIZED);
+                assertRejected(() -> user.maintenance().defragment(member), Reason.PERMISSION_DENIED);
             }
         }
     }
@@ -90,8 +91,7 @@ interface MaintenanceContract extends ContractPart {
         long newest = 0;
         for (int version = 0; version < 10; version++) {
             String value = Integer.toString(version).repeat(500_000);
-            newest = client.write(new Write.Set(Key.of("/big"), Bytes.of(value), Ttl.NONE))
-                    .value()
+            newest = Writes.applied(client, Write.put(Key.of("/big"), Bytes.of(value), Ttl.NONE))
                     .node()
                     .modRevision();
         }

@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
-import io.e3fx.launcher.client.Listing;
+import io.e3fx.launcher.client.Scan;
+import io.e3fx.launcher.client.Subtree;
 import io.e3fx.launcher.client.Ttl;
 import io.e3fx.launcher.client.Write;
+import io.e3fx.testkit.Writes;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,18 +20,19 @@ import org.junit.jupiter.api.Test;
 interface SubtreeContract extends ContractPart {
 
     @Test
-    default void listsEachReadableKeyAndDirectoryOnce() throws Exception {
+    default void listsEachReadableKeyOnce() throws Exception {
         try (V3Client root = connect()) {
             Collected none = new Collected();
-            root.listAll(Key.ROOT, none);
+            root.keys().scan(Scan.below(Key.ROOT, true), none);
             assertThat(none.nodes).isEmpty();
             for (String key : List.of("/app/mine/a", "/app/b", "/app/b-c", "/app/b/c/d", "/app2", "bare")) {
                 set(root, key, key.length());
             }
-            root.write(new Write.Set(Key.of("/app/timed"), Bytes.of("7"), Ttl.of(Duration.ofSeconds(500))));
+            Writes.applied(root, Write.put(Key.of("/app/timed"), Bytes.of("7"), Ttl.of(Duration.ofSeconds(500))));
             Collected all = new Collected();
-            root.listAll(Key.ROOT, all);
-            assertThat(all.names())
+            root.keys().scan(Scan.below(Key.ROOT, true), all);
+            assertThat(all.nodes).noneMatch(KeyNode::isDirectory);
+            assertThat(all.tree(Key.ROOT))
                     .containsExactly(
                             "/app/",
                             "/app/b-c",
@@ -43,25 +46,28 @@ interface SubtreeContract extends ContractPart {
                             "/app2",
                             "bare");
             assertThat(all.nodes)
-                    .allMatch(node -> node.isDirectory() || node.value().isPresent())
+                    .allMatch(node -> node.value().isPresent())
                     .filteredOn(node -> node.ttl().isPresent())
                     .extracting(KeyNode::key)
                     .containsExactly(Key.of("/app/timed"));
             Collected below = new Collected();
-            root.listAll(Key.of("/app/b"), below);
-            assertThat(below.names()).containsExactly("/app/b/c/", "/app/b/c/d");
+            root.keys().scan(Scan.below(Key.of("/app/b"), true), below);
+            assertThat(below.tree(Key.of("/app/b"))).containsExactly("/app/b/c/", "/app/b/c/d");
 
             servers().enableAuth();
             try (V3Client user = connect(options().withCredentials(Servers.ANNA))) {
                 Collected mine = new Collected();
-                user.listAll(Key.ROOT, mine);
-                assertThat(mine.names()).containsExactly("/app/", "/app/mine/", "/app/mine/a");
-                assertThat(user.unreadable())
+                Scan.Coverage coverage = user.keys().scan(Scan.below(Key.ROOT, true), mine);
+                assertThat(mine.tree(Key.ROOT)).containsExactly("/app/", "/app/mine/", "/app/mine/a");
+                assertThat(user.keys().revisions().orElseThrow().unreadable())
+                        .isEqualTo(coverage.unreadable())
                         .extracting(Object::toString)
                         .containsExactly("[\"\", /app/mine/)", "[/app/mine0, \u2026)");
-                user.listAtOneRevision(List.of(Key.of("/app")), mine);
+                mine.nodes.clear();
+                user.keys().scan(Scan.atOneRevision(List.of(Key.of("/app"))), mine);
                 assertThat(mine.names()).containsExactly("/app/mine/a");
-                assertThat(user.readAll(List.of(Key.of("/app/b"), Key.of("/app/mine/a"), Key.of("/app/mine/none"))))
+                assertThat(user.keys()
+                                .readAll(List.of(Key.of("/app/b"), Key.of("/app/mine/a"), Key.of("/app/mine/none"))))
                         .extracting(KeyNode::key)
                         .containsExactly(Key.of("/app/mine/a"));
             }
@@ -76,14 +82,14 @@ interface SubtreeContract extends ContractPart {
             }
             Collected listed = new Collected() {
                 @Override
-                public void child(KeyNode child) {
+                public void entry(KeyNode entry) {
                     if (nodes.isEmpty()) {
                         compact(client);
                     }
-                    super.child(child);
+                    super.entry(entry);
                 }
             };
-            client.listAll(Key.of("/many"), listed);
+            client.keys().scan(Scan.below(Key.of("/many"), true), listed);
             assertThat(listed.names())
                     .isEqualTo(IntStream.range(0, 150)
                             .mapToObj("/many/%03d"::formatted)
@@ -99,23 +105,25 @@ interface SubtreeContract extends ContractPart {
         }
     }
 
-    class Collected implements Listing {
+    class Collected implements Scan.Sink {
         final List<KeyNode> nodes = new ArrayList<>();
 
         @Override
-        public void begin() {
-            nodes.clear();
+        public void entry(KeyNode entry) {
+            nodes.add(entry);
         }
 
-        @Override
-        public void child(KeyNode child) {
-            nodes.add(child);
+        /** The names below a directory, with the directories that they imply. */
+        List<String> tree(Key top) {
+            List<KeyNode> tree = new Subtree(nodes).withDirectories(top).nodes();
+            return names(tree.subList(1, tree.size()));
         }
-
-        @Override
-        public void received(long bytes) {}
 
         List<String> names() {
+            return names(nodes);
+        }
+
+        private static List<String> names(List<KeyNode> nodes) {
             return nodes.stream()
                     .map(node -> node.isDirectory()
                             ? node.key() + "/"
@@ -125,8 +133,7 @@ interface SubtreeContract extends ContractPart {
     }
 
     private static long set(V3Client client, String key, int value) throws Exception {
-        return client.write(new Write.Set(Key.of(key), Bytes.of(String.valueOf(value)), Ttl.NONE))
-                .value()
+        return Writes.applied(client, Write.put(Key.of(key), Bytes.of(String.valueOf(value)), Ttl.NONE))
                 .node()
                 .modRevision();
     }

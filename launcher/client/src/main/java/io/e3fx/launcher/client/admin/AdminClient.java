@@ -5,6 +5,7 @@ import io.e3fx.launcher.client.ClientLimits;
 import io.e3fx.launcher.client.ClientOptions;
 import io.e3fx.launcher.client.Endpoint;
 import io.e3fx.launcher.client.EtcdException;
+import io.e3fx.launcher.client.EtcdException.Reason;
 import io.e3fx.launcher.client.OutcomeUnknownException;
 import io.e3fx.launcher.client.RefusedException;
 import io.e3fx.launcher.client.admin.MemberFault.Effect;
@@ -39,7 +40,7 @@ public final class AdminClient implements AutoCloseable {
      */
     public AdminClient(Endpoint member, String token, ClientLimits limits) {
         this.transport = new Transport(ClientOptions.defaults().withLimits(limits), Optional.of("Bearer " + token));
-        this.failover = new Failover(List.of(member), transport);
+        this.failover = new Failover(List.of(member), transport, (_, answer) -> answer.error(_ -> Reason.REJECTED));
     }
 
     /**

@@ -4,14 +4,17 @@ import io.e3fx.json.JsonObject;
 import io.e3fx.launcher.client.ClientLimits;
 import io.e3fx.launcher.client.Endpoint;
 import io.e3fx.launcher.client.EtcdError;
+import io.e3fx.launcher.client.EtcdException.Reason;
 import io.e3fx.launcher.client.Reply;
 import java.io.IOException;
 import java.net.http.HttpHeaders;
 import java.nio.charset.StandardCharsets;
 import java.time.DateTimeException;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.function.Function;
+import java.util.function.IntFunction;
 import java.util.function.LongConsumer;
 
 /**
@@ -63,22 +66,29 @@ public record Answer(Endpoint endpoint, int status, HttpHeaders headers, BodyStr
         return new String(body.readNBytes(MAX_TEXT_BYTES), StandardCharsets.UTF_8).strip();
     }
 
-    /** Parses the body as an etcd API error. */
-    public EtcdError error() throws IOException {
-        return object(
-                MAX_TEXT_BYTES,
-                json -> new EtcdError(
-                        status,
-                        json.get("errorCode", Integer.class)
-                                .map(OptionalInt::of)
-                                .orElseGet(OptionalInt::empty),
-                        json.require("message", String.class),
-                        json.get("cause", String.class),
-                        json.get("index", Long.class).map(OptionalLong::of).orElseGet(OptionalLong::empty)));
+    /**
+     * Parses the body as an etcd API error; absent if it is not JSON.
+     *
+     * @param reasons interprets the error code
+     */
+    public Optional<EtcdError> error(IntFunction<Reason> reasons) throws IOException {
+        if (!isJson()) {
+            return Optional.empty();
+        }
+        return Optional.of(object(MAX_TEXT_BYTES, json -> {
+            Optional<Integer> code = json.get("errorCode", Integer.class);
+            return new EtcdError(
+                    code.map(reasons::apply).orElse(Reason.REJECTED),
+                    status,
+                    code.map(OptionalInt::of).orElseGet(OptionalInt::empty),
+                    json.require("message", String.class),
+                    json.get("cause", String.class),
+                    json.get("index", Long.class).map(OptionalLong::of).orElseGet(OptionalLong::empty));
+        }));
     }
 
     /** Whether the body is JSON rather than, for example, a proxy's error page. */
-    public boolean isJson() {
+    private boolean isJson() {
         return headers.firstValue("Content-Type").orElse("").startsWith("application/json");
     }
 

@@ -5,6 +5,7 @@ import io.e3fx.launcher.client.Endpoint;
 import io.e3fx.launcher.client.EndpointRotation;
 import io.e3fx.launcher.client.EtcdError;
 import io.e3fx.launcher.client.EtcdException;
+import io.e3fx.launcher.client.EtcdException.Reason;
 import io.e3fx.launcher.client.FailureText;
 import io.e3fx.launcher.client.NotSentException;
 import io.e3fx.launcher.client.OtherClusterException;
@@ -17,7 +18,6 @@ import io.e3fx.launcher.client.UnexpectedReplyException;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.function.IntPredicate;
 
@@ -27,6 +27,12 @@ import java.util.function.IntPredicate;
  * Thread-safe.
  */
 public final class Failover {
+    /** The error format of one API. */
+    @FunctionalInterface
+    public interface ErrorDecoder {
+        /** Returns empty, without reading the body, if the response is not an error of the API. */
+        Optional<EtcdError> decode(Request request, Answer answer) throws IOException;
+    }
 
     private static final int URI_TOO_LONG = 414;
     private static final int BAD_REQUEST = 400;
@@ -36,9 +42,11 @@ public final class Failover {
 
     private final Transport transport;
     private final EndpointRotation rotation;
+    private final ErrorDecoder errors;
 
     /** Starts with the first endpoint. */
-    public Failover(List<Endpoint> endpoints, Transport transport) {
+    public Failover(List<Endpoint> endpoints, Transport transport, ErrorDecoder errors) {
+        this.errors = errors;
         this.transport = transport;
         this.rotation = new EndpointRotation(endpoints, transport.writing());
     }
@@ -163,13 +171,11 @@ public final class Failover {
      * @return the exception to throw to the client's caller
      * @throws IOException if another endpoint might succeed
      */
-    private static EtcdException failure(Request request, Answer answer) throws IOException {
+    private EtcdException failure(Request request, Answer answer) throws IOException {
         try (answer) {
             boolean isServerFault = answer.status() >= SERVER_FAULT;
-            if (request.method() == Request.Method.HEAD && answer.status() == EtcdError.V2_UNAUTHORIZED.httpStatus()) {
-                return new RefusedException(EtcdError.V2_UNAUTHORIZED, answer.endpoint());
-            }
-            if (!answer.isJson()) {
+            Optional<EtcdError> decoded = errors.decode(request, answer);
+            if (decoded.isEmpty()) {
                 String text = answer.text();
                 String shown = text.length() > MAX_SHOWN_TEXT ? text.substring(0, MAX_SHOWN_TEXT) + "…" : text;
                 if (isServerFault) {
@@ -178,7 +184,7 @@ public final class Failover {
                 return new UnexpectedReplyException(
                         answer.endpoint(), answer.status(), shown.isEmpty() ? "empty response body" : shown);
             }
-            EtcdError error = answer.error();
+            EtcdError error = decoded.get();
             if (!isServerFault) {
                 return new RefusedException(error, answer.endpoint());
             }
@@ -200,7 +206,7 @@ public final class Failover {
     }
 
     private RefusedException refusedHere(int status, String message) {
-        EtcdError error = new EtcdError(status, OptionalInt.empty(), message, Optional.empty(), OptionalLong.empty());
-        return new RefusedException(error, endpoints().getFirst());
+        return new RefusedException(
+                EtcdError.of(Reason.REJECTED, status, message), endpoints().getFirst());
     }
 }

@@ -55,7 +55,7 @@ public final class Transport implements AutoCloseable {
     }
 
     /** Returns the pinned cluster; absent if any cluster is accepted. */
-    Optional<ClusterIdentity> cluster() {
+    public Optional<ClusterIdentity> cluster() {
         return options.cluster();
     }
 

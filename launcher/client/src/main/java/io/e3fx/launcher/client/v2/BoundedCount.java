@@ -1,6 +1,5 @@
 package io.e3fx.launcher.client.v2;
 
-import io.e3fx.launcher.client.ErrorCode;
 import io.e3fx.launcher.client.EtcdException;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyCount;

@@ -1,6 +1,5 @@
 package io.e3fx.launcher.client.v2;
 
-import io.e3fx.launcher.client.ErrorCode;
 import io.e3fx.launcher.client.EtcdError;
 import io.e3fx.launcher.client.EtcdException;
 import io.e3fx.launcher.client.Event;
@@ -49,6 +48,7 @@ record CaughtUpStream(WatchStream stream, List<Event> missed) implements WatchSt
 
     private static EtcdError cleared(long since, long until) {
         return new EtcdError(
+                EtcdException.Reason.COMPACTED,
                 BAD_REQUEST,
                 OptionalInt.of(ErrorCode.EVENT_INDEX_CLEARED),
                 "The events since that index cannot be replayed individually",

@@ -6,6 +6,7 @@ import io.e3fx.launcher.client.Accounts;
 import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.EtcdError;
 import io.e3fx.launcher.client.EtcdException;
+import io.e3fx.launcher.client.EtcdException.Reason;
 import io.e3fx.launcher.client.Permission;
 import io.e3fx.launcher.client.Permission.Access;
 import io.e3fx.launcher.client.Permission.Keys;
@@ -13,9 +14,6 @@ import io.e3fx.launcher.client.RefusedException;
 import io.e3fx.launcher.client.Reply;
 import io.e3fx.launcher.client.User;
 import java.util.List;
-import java.util.Optional;
-import java.util.OptionalInt;
-import java.util.OptionalLong;
 import java.util.stream.Stream;
 
 /** Adapts v2 users and roles to the model that both APIs share. Thread-safe. */
@@ -105,12 +103,7 @@ final class V2AccountAccess implements AccountAccess {
         Reply<List<User>> users = auth.users();
         if (users.value().stream().anyMatch(user -> user.name().equals(name))) {
             throw new RefusedException(
-                    new EtcdError(
-                            CONFLICT,
-                            OptionalInt.empty(),
-                            "auth: User " + name + " already exists.",
-                            Optional.empty(),
-                            OptionalLong.empty()),
+                    EtcdError.of(Reason.REJECTED, CONFLICT, "auth: User " + name + " already exists."),
                     users.endpoint());
         }
     }

@@ -1,16 +1,17 @@
 package io.e3fx.launcher.client.v2;
 
 import io.e3fx.launcher.client.AccountAccess;
+import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.ClientLimits;
 import io.e3fx.launcher.client.ClientOptions;
 import io.e3fx.launcher.client.ClusterClient;
-import io.e3fx.launcher.client.Condition;
 import io.e3fx.launcher.client.Endpoint;
-import io.e3fx.launcher.client.ErrorCode;
 import io.e3fx.launcher.client.EtcdError;
 import io.e3fx.launcher.client.EtcdException;
 import io.e3fx.launcher.client.Event;
+import io.e3fx.launcher.client.Guard;
 import io.e3fx.launcher.client.Key;
+import io.e3fx.launcher.client.KeyAccess;
 import io.e3fx.launcher.client.KeyCount;
 import io.e3fx.launcher.client.KeyNode;
 import io.e3fx.launcher.client.Listing;
@@ -18,11 +19,11 @@ import io.e3fx.launcher.client.Member;
 import io.e3fx.launcher.client.MemberStats;
 import io.e3fx.launcher.client.RefusedException;
 import io.e3fx.launcher.client.Reply;
+import io.e3fx.launcher.client.Retries;
 import io.e3fx.launcher.client.Ttl;
 import io.e3fx.launcher.client.UnavailableException;
 import io.e3fx.launcher.client.Watch;
 import io.e3fx.launcher.client.WatchStream;
-import io.e3fx.launcher.client.Write;
 import io.e3fx.launcher.client.http.Answer;
 import io.e3fx.launcher.client.http.Failover;
 import io.e3fx.launcher.client.http.JsonBody;
@@ -34,12 +35,9 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalInt;
-import java.util.OptionalLong;
 
 /**
  * A client of etcd's v2 API.
@@ -49,15 +47,9 @@ import java.util.OptionalLong;
  */
 public final class V2Client implements ClusterClient {
 
+    private static final int BAD_REQUEST = 400;
     private static final int NOT_FOUND = 404;
     private static final int UNAVAILABLE = 503;
-
-    private static final EtcdError NOT_TEXT = new EtcdError(
-            400,
-            OptionalInt.empty(),
-            "the v2 API cannot store binary keys or values",
-            Optional.empty(),
-            OptionalLong.empty());
 
     private final Transport transport;
     private final Failover failover;
@@ -83,7 +75,7 @@ public final class V2Client implements ClusterClient {
 
     private V2Client(List<Endpoint> endpoints, Transport transport, boolean ownsTransport) {
         this.transport = transport;
-        this.failover = new Failover(endpoints, transport);
+        this.failover = new Failover(endpoints, transport, ErrorCode::decode);
         this.ownsTransport = ownsTransport;
     }
 
@@ -128,7 +120,12 @@ public final class V2Client implements ClusterClient {
     }
 
     @Override
-    public Reply<KeyNode> list(Key directory, Listing listing) throws EtcdException, InterruptedException {
+    public KeyAccess keys() {
+        return new V2Keys(this, transport.cluster(), failover.scheduler(), Retries.brief(failover.scheduler()));
+    }
+
+    /** Reads a key, or a directory whose children are streamed to the listing. */
+    Reply<KeyNode> list(Key directory, Listing listing) throws EtcdException, InterruptedException {
         return failover.ask(Request.ofDirectory(Request.Method.GET, asked(directory)), answer -> {
             listing.begin();
             return answer.json(listing::received, parser -> KeysCodec.listing(parser, listing::child));
@@ -199,13 +196,13 @@ public final class V2Client implements ClusterClient {
     }
 
     /** Refreshes the TTL if the condition holds, and otherwise fails with {@link ErrorCode#COMPARE_FAILED}. */
-    public Reply<Event> refresh(String key, Ttl.Seconds ttl, Condition condition)
+    public Reply<Event> refresh(String key, Ttl.Seconds ttl, Guard.Matches condition)
             throws EtcdException, InterruptedException {
         return write(conditional(Request.Method.PUT, key, condition).form("refresh", "true"), ttl);
     }
 
     /** Changes a key if the condition holds; error {@link ErrorCode#COMPARE_FAILED} otherwise. */
-    public Reply<Event> compareAndSwap(String key, String value, Condition condition, Ttl ttl)
+    public Reply<Event> compareAndSwap(String key, String value, Guard.Matches condition, Ttl ttl)
             throws EtcdException, InterruptedException {
         return write(conditional(Request.Method.PUT, key, condition).form("value", value), ttl);
     }
@@ -229,7 +226,8 @@ public final class V2Client implements ClusterClient {
     }
 
     /** Removes a key if the condition holds; error {@link ErrorCode#COMPARE_FAILED} otherwise. */
-    public Reply<Event> compareAndDelete(String key, Condition condition) throws EtcdException, InterruptedException {
+    public Reply<Event> compareAndDelete(String key, Guard.Matches condition)
+            throws EtcdException, InterruptedException {
         return write(conditional(Request.Method.DELETE, key, condition));
     }
 
@@ -279,48 +277,6 @@ public final class V2Client implements ClusterClient {
     }
 
     @Override
-    public Reply<Event> write(Write write) throws EtcdException, InterruptedException {
-        if (!write.key().bytes().isText() || !write.value().isText()) {
-            throw new RefusedException(NOT_TEXT, endpoints().getFirst());
-        }
-        String key = write.key().bytes().text();
-        String value = write.value().text();
-        return switch (write) {
-            case Write.Set w -> set(key, value, w.ttl());
-            case Write.Create w -> create(key, value, w.ttl());
-            case Write.Update w -> update(key, value, w.ttl());
-            case Write.Swap w -> compareAndSwap(key, value, w.condition(), w.ttl());
-            case Write.CreateInOrder w -> createInOrder(key, value, w.ttl());
-            case Write.Refresh w
-            when w.condition().isPresent() ->
-                refresh(key, w.ttl(), w.condition().get());
-            case Write.Refresh w -> refresh(key, w.ttl());
-            case Write.CreateDirectory w -> mkdir(key, w.ttl());
-            case Write.SetDirectory w -> setDirectory(key, w.ttl());
-            case Write.UpdateDirectory w -> updateDirectory(key, w.ttl());
-            case Write.Delete _ -> delete(key);
-            case Write.DeleteIf w -> compareAndDelete(key, w.condition());
-            case Write.DeleteDirectory _ -> deleteDirectory(key);
-            case Write.DeleteTree w
-            when w.maxRevision().isPresent() ->
-                throw new IllegalArgumentException("the v2 API cannot compare a directory");
-            case Write.DeleteTree _ -> deleteRecursively(key);
-        };
-    }
-
-    @Override
-    public List<Event> changes(Key key, long since) throws EtcdException, InterruptedException {
-        Reply<Boolean> newest = confirm();
-        List<Event> events = new ArrayList<>();
-        PastEvents.tell(
-                via(newest.endpoint()),
-                Watch.key(key).from(since),
-                newest.etcdIndex().orElse(0),
-                events::add);
-        return events;
-    }
-
-    @Override
     public WatchStream follow(Key directory, long since) throws EtcdException, InterruptedException {
         WatchStream stream = stream(Watch.subtree(Key.of(asked(directory))));
         return since == 0 ? stream : CaughtUpStream.open(this, stream, since);
@@ -347,7 +303,7 @@ public final class V2Client implements ClusterClient {
         Optional<UnavailableException> failure = Optional.empty();
         for (Endpoint endpoint : endpoints()) {
             try {
-                Reply<Optional<Member>> reply = new Failover(List.of(endpoint), transport)
+                Reply<Optional<Member>> reply = new Failover(List.of(endpoint), transport, ErrorCode::decode)
                         .ask(Request.get("/v2/members/leader"), status -> status == UNAVAILABLE, V2Client::leader);
                 if (reply.value().isPresent()) {
                     return reply;
@@ -459,14 +415,23 @@ public final class V2Client implements ClusterClient {
         return Request.ofKey(Request.Method.PUT, key).query("dir", "true");
     }
 
-    private static Request conditional(Request.Method method, String key, Condition condition) {
-        Request request = Request.ofKey(method, key);
-        if (condition.prevIndex().isPresent()) {
-            request = request.query(
-                    "prevIndex", Long.toString(condition.prevIndex().getAsLong()));
+    /** Rejects a request that the API cannot express. */
+    static RefusedException unsupported(String message) {
+        return new RefusedException(EtcdError.of(EtcdException.Reason.REJECTED, BAD_REQUEST, message));
+    }
+
+    private static Request conditional(Request.Method method, String key, Guard.Matches condition)
+            throws RefusedException {
+        if (condition.value().filter(Bytes::isEmpty).isPresent()) {
+            throw unsupported("the v2 API cannot compare with an empty value");
         }
-        return condition.prevValue().isPresent()
-                ? request.query("prevValue", condition.prevValue().get().text())
+        Request request = Request.ofKey(method, key);
+        if (condition.modRevision().isPresent()) {
+            request = request.query(
+                    "prevIndex", Long.toString(condition.modRevision().getAsLong()));
+        }
+        return condition.value().isPresent()
+                ? request.query("prevValue", condition.value().get().text())
                 : request;
     }
 

@@ -4,8 +4,8 @@ import io.e3fx.launcher.client.Action;
 import io.e3fx.launcher.client.Attempt;
 import io.e3fx.launcher.client.Endpoint;
 import io.e3fx.launcher.client.EndpointRotation;
-import io.e3fx.launcher.client.ErrorCode;
 import io.e3fx.launcher.client.EtcdException;
+import io.e3fx.launcher.client.EtcdException.Reason;
 import io.e3fx.launcher.client.Event;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.Reply;
@@ -128,7 +128,7 @@ final class ChangeStream implements WatchStream {
         }
         close();
         throw GrpcErrors.refused(
-                ErrorCode.EVENT_INDEX_CLEARED,
+                Reason.COMPACTED,
                 "The member did not confirm that the watch has caught up",
                 start.value().key(),
                 syncedRevision,
@@ -241,11 +241,7 @@ final class ChangeStream implements WatchStream {
                 // The events exceed gRPC's 2 GiB. Resuming would make the member build the same
                 // response again.
                 throw GrpcErrors.refused(
-                        ErrorCode.EVENT_INDEX_CLEARED,
-                        refusal.text(),
-                        start.value().key(),
-                        0,
-                        endpoint);
+                        Reason.COMPACTED, refusal.text(), start.value().key(), 0, endpoint);
             }
             throw new UnavailableException(List.of(Attempt.of(endpoint, new IOException(refusal.text()))), refusal);
         } catch (IOException e) {
@@ -271,7 +267,7 @@ final class ChangeStream implements WatchStream {
             close();
             boolean isCompacted = response.getCompactRevision() > 0;
             throw GrpcErrors.refused(
-                    isCompacted ? ErrorCode.EVENT_INDEX_CLEARED : ErrorCode.UNAUTHORIZED,
+                    isCompacted ? Reason.COMPACTED : Reason.PERMISSION_DENIED,
                     isCompacted ? "The history was compacted" : response.getCancelReason(),
                     start.value().key(),
                     response.getHeader().getRevision(),

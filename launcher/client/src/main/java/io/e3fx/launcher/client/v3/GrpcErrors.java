@@ -1,9 +1,9 @@
 package io.e3fx.launcher.client.v3;
 
 import io.e3fx.launcher.client.Endpoint;
-import io.e3fx.launcher.client.ErrorCode;
 import io.e3fx.launcher.client.EtcdError;
 import io.e3fx.launcher.client.EtcdException;
+import io.e3fx.launcher.client.EtcdException.Reason;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.OutcomeUnknownException;
 import io.e3fx.launcher.client.RefusedException;
@@ -30,7 +30,7 @@ final class GrpcErrors {
      * @throws ServerFaultException if another endpoint might succeed
      */
     static EtcdException of(Endpoint endpoint, V3Method<?> rpc, GrpcException refusal) throws ServerFaultException {
-        EtcdError error = error(httpStatus(refusal.status()), code(refusal), refusal.text(), "");
+        EtcdError error = EtcdError.of(reason(refusal), httpStatus(refusal.status()), refusal.text());
         return switch (refusal.status()) {
             case GrpcException.UNAVAILABLE, GrpcException.DEADLINE_EXCEEDED -> {
                 if (rpc.isRead()) {
@@ -40,7 +40,7 @@ final class GrpcErrors {
             }
             // These do not say that a transaction was rejected: it may have been proposed.
             case GrpcException.CANCELLED, GrpcException.UNKNOWN, GrpcException.INTERNAL ->
-                rpc.equals(V3Method.TXN) && !error.is(ErrorCode.UNAUTHORIZED)
+                rpc.equals(V3Method.TXN) && !error.is(Reason.PERMISSION_DENIED)
                         ? new OutcomeUnknownException(endpoint, error)
                         : new RefusedException(error, endpoint);
             case GrpcException.UNIMPLEMENTED ->
@@ -51,45 +51,47 @@ final class GrpcErrors {
 
     /** There is no such key or directory. */
     static RefusedException notFound(Key path, long revision, Endpoint endpoint) {
-        return refused(ErrorCode.KEY_NOT_FOUND, "Key not found", path, revision, endpoint);
+        return refused(Reason.NOT_FOUND, "Key not found", path, revision, endpoint);
     }
 
     /** Creates a rejection that has a message but no error code. */
     static RefusedException inWords(String message, Endpoint endpoint) {
         int status = httpStatus(GrpcException.INVALID_ARGUMENT);
-        return new RefusedException(error(status, OptionalInt.empty(), message, ""), endpoint);
+        return new RefusedException(EtcdError.of(Reason.REJECTED, status, message), endpoint);
     }
 
     /** Creates a rejection for a failed precondition that has no gRPC status of its own. */
-    static RefusedException refused(int code, String message, Key path, long revision, Endpoint endpoint) {
+    static RefusedException refused(Reason reason, String message, Key path, long revision, Endpoint endpoint) {
         EtcdError error = new EtcdError(
+                reason,
                 httpStatus(GrpcException.FAILED_PRECONDITION),
-                OptionalInt.of(code),
+                OptionalInt.empty(),
                 message,
                 Optional.of(path.toString()),
                 OptionalLong.of(revision));
         return new RefusedException(error, endpoint);
     }
 
-    private static EtcdError error(int status, OptionalInt code, String message, String cause) {
-        return new EtcdError(
-                status, code, message, Optional.of(cause).filter(text -> !text.isEmpty()), OptionalLong.empty());
-    }
-
-    private static OptionalInt code(GrpcException refusal) {
+    private static Reason reason(GrpcException refusal) {
         String text = refusal.text();
         if (WITHOUT_QUORUM.stream().anyMatch(text::contains)) {
-            return OptionalInt.of(ErrorCode.RAFT_INTERNAL);
+            return Reason.NO_QUORUM;
         }
         if (text.contains("has been compacted")) {
-            return OptionalInt.of(ErrorCode.EVENT_INDEX_CLEARED);
+            return Reason.COMPACTED;
+        }
+        if (text.endsWith("lease not found")) {
+            return Reason.LEASE_NOT_FOUND;
+        }
+        if (text.contains("database space exceeded")) {
+            return Reason.NO_SPACE;
         }
         boolean isUnauthorized = refusal.status() == GrpcException.PERMISSION_DENIED
                 || refusal.status() == GrpcException.UNAUTHENTICATED
                 || text.contains("permission denied")
                 || text.contains("user name is empty")
                 || text.contains(EtcdError.AUTHENTICATION_FAILED);
-        return isUnauthorized ? OptionalInt.of(ErrorCode.UNAUTHORIZED) : OptionalInt.empty();
+        return isUnauthorized ? Reason.PERMISSION_DENIED : Reason.REJECTED;
     }
 
     /** The HTTP status of the JSON gateway. */

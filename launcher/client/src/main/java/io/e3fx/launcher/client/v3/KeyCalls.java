@@ -52,8 +52,9 @@ public final class KeyCalls {
         }
         long seconds = MutationLeases.grantedSeconds(write);
         TxnPart part = TxnPart.of(write, seconds > 0 ? -seconds : MutationLeases.named(write), true);
-        // A delete needs no compare, because its response shows whether the key existed.
-        boolean isPlain = part.operations().size() == 1 && (part.compares().isEmpty() || write instanceof Write.Delete);
+        // An unguarded delete needs no compare, because its response shows whether the key existed.
+        boolean isPlain = part.operations().size() == 1
+                && (part.compares().isEmpty() || (write instanceof Write.Delete && !write.isGuarded()));
         return Optional.of(
                 isPlain
                         ? plain(part.operations().getFirst())

@@ -2,24 +2,27 @@ package io.e3fx.launcher.client.v3;
 
 import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.EtcdException;
+import io.e3fx.launcher.client.EtcdException.Reason;
 import io.e3fx.launcher.client.KeyNode;
 import io.e3fx.launcher.client.Mutation;
+import io.e3fx.launcher.client.Mutation.Step;
 import io.e3fx.launcher.client.OutcomeUnknownException;
 import io.e3fx.launcher.client.RefusedException;
 import io.e3fx.launcher.client.Retries;
-import io.e3fx.launcher.client.Transactional.Outcome;
 import io.e3fx.launcher.client.Write;
+import io.e3fx.launcher.client.WriteOutcome;
 import io.e3fx.messages.KeyValue;
 import io.e3fx.messages.RangeRequest;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
+import java.util.stream.IntStream;
 
 /**
  * Applies a mutation in as few transactions as the server accepts, and never splits a group. The API does not report its
@@ -46,11 +49,13 @@ final class MutationRun {
     private final Mutation mutation;
     private final Retries retries;
     private final BooleanSupplier isStopped;
-    private final Consumer<List<Outcome>> sink;
+    private final Mutation.Listener listener;
     private final MutationLeases leases;
 
     /** The indexes of the groups that have no outcome yet, in order. */
     private final Deque<Integer> pending = new ArrayDeque<>();
+
+    private final BitSet reportedGroups = new BitSet();
 
     private long maxOps = MAX_TRIED_OPS;
     private long maxBytes = MAX_TRIED_BYTES;
@@ -64,16 +69,12 @@ final class MutationRun {
     private boolean isAborted;
 
     MutationRun(
-            V3Calls calls,
-            Mutation mutation,
-            Retries retries,
-            BooleanSupplier isStopped,
-            Consumer<List<Outcome>> sink) {
+            V3Calls calls, Mutation mutation, Retries retries, BooleanSupplier isStopped, Mutation.Listener listener) {
         this.calls = calls;
         this.mutation = mutation;
         this.retries = retries;
         this.isStopped = isStopped;
-        this.sink = sink;
+        this.listener = listener;
         List<Write> writes = mutation.groups().stream()
                 .flatMap(group -> group.writes().stream())
                 .toList();
@@ -91,33 +92,40 @@ final class MutationRun {
                 || message.contains("larger than max");
     }
 
-    void run() throws InterruptedException {
-
+    /** After an interrupt, reports all remaining groups as unknown. */
+    void run() {
         for (int index = 0; index < mutation.groups().size(); index++) {
-            List<Write> writes = writes(index);
-            if (mutation.groups().get(index).isImpliedByKeys()) {
-                continue;
-            }
-            if (writes.stream().allMatch(TxnPart::isPossible)) {
+            if (writes(index).stream().allMatch(TxnPart::isPossible)) {
                 pending.add(index);
             } else {
-                Write first = writes.getFirst();
-                sink.accept(List.of(new Outcome.Failed(index, first, DirectoryWrites.noTtl(calls, first.key()))));
+                String message = "a v3 transaction does not support this write of "
+                        + writes(index).getFirst().key();
+                report(List.of(failed(
+                        index,
+                        GrpcErrors.inWords(message, calls.rotation().endpoints().getFirst()))));
             }
         }
-        while (!pending.isEmpty() && !isAborted && !isStopped.getAsBoolean()) {
-            List<Integer> batch = nextBatch();
-            if (!batch.isEmpty()) {
-                apply(batch);
+        try {
+            while (!pending.isEmpty() && !isAborted && !isStopped.getAsBoolean()) {
+                List<Integer> batch = nextBatch();
+                if (!batch.isEmpty()) {
+                    apply(batch);
+                }
             }
+            leases.revokeUnused();
+        } catch (InterruptedException _) {
+            WriteOutcome unknown = WriteOutcome.interrupted();
+            report(IntStream.range(0, mutation.groups().size())
+                    .filter(index -> !reportedGroups.get(index))
+                    .mapToObj(index -> new Step(index, writes(index).getFirst(), unknown))
+                    .toList());
         }
-        leases.revokeUnused();
     }
 
     /** Takes groups up to the limits. A transaction must not write a key twice. */
     private List<Integer> nextBatch() {
         List<Integer> batch = new ArrayList<>();
-        List<Outcome> failed = new ArrayList<>();
+        List<Step> failed = new ArrayList<>();
         Set<Bytes> keys = new HashSet<>();
         long ops = 0;
         long bytes = 0;
@@ -171,7 +179,7 @@ final class MutationRun {
 
     private Transaction.Result commit(List<TxnPart> parts) throws EtcdException, InterruptedException {
         Transaction transaction = new Transaction(calls, parts);
-        if (seenRevision == 0 && retries.resolves()) {
+        if (seenRevision == 0) {
             seenRevision = retries.read(calls::currentRevision);
         }
         Retries.Call<Transaction.Result> send = () -> {
@@ -181,7 +189,7 @@ final class MutationRun {
                 leases.keep(parts);
                 throw unknown;
             } catch (RefusedException rejected) {
-                if (rejected.error().isNoSpace()) {
+                if (rejected.is(Reason.NO_SPACE)) {
                     leases.keep(parts);
                 }
                 throw rejected;
@@ -192,20 +200,21 @@ final class MutationRun {
                 transaction::hasChanged,
                 () -> transaction.find(seenRevision),
                 parts.stream().allMatch(part -> part.write().isGuarded()));
-        seenRevision = result.revision().value();
+        seenRevision = result.revision();
         return result;
     }
 
     /** Reports the outcomes of a transaction. Groups that failed only because of another one are pending again. */
     private void evaluate(List<Integer> batch, List<TxnPart> parts, Transaction.Result result) {
-        List<Outcome> outcomes = new ArrayList<>();
+        List<Step> outcomes = new ArrayList<>();
         List<Integer> again = new ArrayList<>();
         int next = 0;
         for (int index : batch) {
             int reported = outcomes.size();
             for (int i = 0; i < writes(index).size(); i++, next++) {
-                outcome(index, parts.get(next), result.found().get(next), result)
-                        .ifPresent(outcomes::add);
+                TxnPart part = parts.get(next);
+                outcome(part, result.found().get(next), result)
+                        .ifPresent(outcome -> outcomes.add(new Step(index, part.write(), outcome)));
             }
             if (outcomes.size() == reported) {
                 again.add(index);
@@ -224,30 +233,30 @@ final class MutationRun {
         } else {
             Write write = parts.getFirst().write();
             KeyNode directory = Pairs.directory(write.key(), 0);
-            report(List.of(new Outcome.Conflict(batch.getFirst(), write, Optional.of(directory))));
+            report(List.of(
+                    new Step(batch.getFirst(), write, new WriteOutcome.Conflict(write.key(), Optional.of(directory)))));
         }
     }
 
-    private static Optional<Outcome> outcome(
-            int index, TxnPart part, Optional<KeyValue> found, Transaction.Result result) {
+    private static Optional<WriteOutcome> outcome(TxnPart part, Optional<KeyValue> found, Transaction.Result result) {
         Write write = part.write();
         if (!result.isApplied()) {
             return part.comparesKey() && !part.holds(found)
-                    ? Optional.of(new Outcome.Conflict(index, write, found.map(pair -> Pairs.key(write.key(), pair))))
+                    ? Optional.of(
+                            new WriteOutcome.Conflict(write.key(), found.map(pair -> Pairs.key(write.key(), pair))))
                     : Optional.empty();
         }
         return Optional.of(
                 part.isTree() && found.isEmpty()
-                        ? new Outcome.Conflict(index, write, Optional.empty())
-                        : new Outcome.Applied(
-                                index, write, result.revision().map(revision -> part.event(found, revision))));
+                        ? new WriteOutcome.Conflict(write.key(), Optional.empty())
+                        : new WriteOutcome.Applied(part.event(found, result.revision())));
     }
 
     private void rejected(List<Integer> batch, List<Write> writes, RefusedException rejected)
             throws EtcdException, InterruptedException {
-        if (rejected.error().isLeaseNotFound() && leases.findGone(writes, rejected)) {
+        if (rejected.is(Reason.LEASE_NOT_FOUND) && leases.findGone(writes, rejected)) {
             putBack(batch);
-        } else if (batch.size() == 1 || rejected.error().isNoSpace()) {
+        } else if (batch.size() == 1 || rejected.is(Reason.NO_SPACE)) {
             report(batch.stream().map(index -> failed(index, rejected)).toList());
         } else if (exceedsLimits(rejected)) {
             if (ops(writes) > DEFAULT_MAX_TXN_OPS || bytes(writes) > DEFAULT_MAX_REQUEST_BYTES) {
@@ -277,14 +286,15 @@ final class MutationRun {
         groups.reversed().forEach(pending::addFirst);
     }
 
-    private void report(List<Outcome> outcomes) {
+    private void report(List<Step> outcomes) {
         if (!outcomes.isEmpty()) {
-            sink.accept(outcomes);
+            outcomes.forEach(step -> reportedGroups.set(step.groupIndex()));
+            listener.completed(outcomes);
         }
     }
 
-    private Outcome failed(int index, EtcdException failure) {
-        return new Outcome.Failed(index, writes(index).getFirst(), failure);
+    private Step failed(int index, EtcdException failure) {
+        return new Step(index, writes(index).getFirst(), WriteOutcome.of(failure));
     }
 
     private List<Write> writes(int index) {
@@ -293,7 +303,7 @@ final class MutationRun {
 
     /** A permission on the prefix "/a/" does not cover the key "/a", so that key is named only if it exists. */
     private boolean withOwnKey(Write write) throws EtcdException, InterruptedException {
-        if (!(write instanceof Write.DeleteTree) || write.key().isRoot()) {
+        if (!(write instanceof Write.DeletePrefix) || write.key().isRoot()) {
             return false;
         }
         ByteRange own = ByteRange.only(Pairs.bytes(write.key().bytes()));
@@ -309,7 +319,7 @@ final class MutationRun {
 
     private static long ops(List<Write> writes) {
         return writes.size()
-                + writes.stream().filter(Write.DeleteTree.class::isInstance).count();
+                + writes.stream().filter(Write.DeletePrefix.class::isInstance).count();
     }
 
     /** Each key appears three times: in the compare, in the write and in the read of the failure branch. */

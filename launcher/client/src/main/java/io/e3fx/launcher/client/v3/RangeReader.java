@@ -1,6 +1,5 @@
 package io.e3fx.launcher.client.v3;
 
-import io.e3fx.launcher.client.ErrorCode;
 import io.e3fx.launcher.client.EtcdException;
 import io.e3fx.launcher.client.RefusedException;
 import io.e3fx.messages.RangeRequest;
@@ -14,7 +13,7 @@ import java.util.List;
 
 /**
  * Reads ranges at one revision. If the cluster compacts that revision, it continues at the current one, unless it is
- * {@link #pinned} or its calls are. Confined to one thread.
+ * {@linkplain #pin pinned} or its calls are. Confined to one thread.
  */
 final class RangeReader {
 
@@ -38,11 +37,9 @@ final class RangeReader {
         this.revision = isPinned ? calls.pinnedRevision() : revision;
     }
 
-    /** Stays at the revision of its first response, and fails if that is compacted. */
-    static RangeReader pinned(V3Calls calls) {
-        RangeReader reader = new RangeReader(calls, 0);
-        reader.isPinned = true;
-        return reader;
+    /** Stays at the revision of the first response, and fails if that is compacted. */
+    void pin() {
+        isPinned = true;
     }
 
     /** The revision of the responses; 0 before the first one. */
@@ -109,7 +106,7 @@ final class RangeReader {
 
     /** Moves to the current revision after a compaction, and rethrows any other error. */
     private void skipCompaction(RefusedException refused) throws RefusedException {
-        if (isPinned || revision == 0 || !refused.error().is(ErrorCode.EVENT_INDEX_CLEARED)) {
+        if (isPinned || revision == 0 || !refused.is(EtcdException.Reason.COMPACTED)) {
             throw refused;
         }
         revision = 0;

@@ -1,7 +1,7 @@
 package io.e3fx.launcher.client.v3;
 
-import io.e3fx.launcher.client.ErrorCode;
 import io.e3fx.launcher.client.EtcdException;
+import io.e3fx.launcher.client.EtcdException.Reason;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.RefusedException;
 import io.e3fx.launcher.client.WritableKeys;
@@ -90,7 +90,7 @@ final class ReadableKeys {
             var _ = calls.ask(V3Method.ROLES, AuthRoleListRequest.getDefaultInstance());
             return true;
         } catch (RefusedException e) {
-            return !e.error().is(ErrorCode.UNAUTHORIZED);
+            return !e.is(Reason.PERMISSION_DENIED);
         }
     }
 
@@ -110,7 +110,7 @@ final class ReadableKeys {
             var _ = calls.ask(V3Method.RANGE, probe);
             return true;
         } catch (RefusedException e) {
-            return !e.error().is(ErrorCode.UNAUTHORIZED);
+            return !e.is(Reason.PERMISSION_DENIED);
         }
     }
 

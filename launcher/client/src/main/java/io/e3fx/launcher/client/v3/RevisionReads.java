@@ -8,7 +8,9 @@ import io.e3fx.launcher.client.Event;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.RefusedException;
 import io.e3fx.launcher.client.Retries;
-import io.e3fx.launcher.client.Transactional.Changes;
+import io.e3fx.launcher.client.Revisions.Changes;
+import io.e3fx.launcher.client.Subtree;
+import io.e3fx.launcher.client.TooLargeException;
 import io.e3fx.launcher.client.http.RawRequest;
 import io.e3fx.messages.DeleteRangeRequest;
 import io.e3fx.messages.KeyValue;
@@ -19,11 +21,12 @@ import io.e3fx.messages.RequestOp;
 import io.e3fx.messages.ResponseOp;
 import io.e3fx.messages.TxnRequest;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 
 /**
@@ -32,21 +35,15 @@ import java.util.stream.Stream;
  */
 final class RevisionReads {
 
-    private static final long FIRST_PAGE_KEYS = 16;
-    private static final long MAX_PAGE_KEYS = 5_000;
-    private static final long PAGE_BYTES = 1 << 20;
-
     private final V3Calls calls;
     private final long revision;
-    private final int maxKeys;
-    private final long maxValueBytes;
+    private final Subtree.Bounds bounds;
     private final Retries retries;
 
-    RevisionReads(V3Calls calls, long revision, int maxKeys, long maxValueBytes, Retries retries) {
+    RevisionReads(V3Calls calls, long revision, Subtree.Bounds bounds, Retries retries) {
         this.calls = calls;
         this.revision = revision;
-        this.maxKeys = maxKeys;
-        this.maxValueBytes = maxValueBytes;
+        this.bounds = bounds;
         this.retries = retries;
     }
 
@@ -80,9 +77,9 @@ final class RevisionReads {
             if (!directory.isRoot()) {
                 ranges.addAll(retries.repeat(() -> calls.readableOf(ByteRange.only(Pairs.bytes(directory.bytes())))));
             }
-            return changes(ranges, Action.DELETE, directory);
-        } catch (EtcdException _) {
-            return new Changes.Incomplete(Action.DELETE, directory, false);
+            return changes(ranges);
+        } catch (EtcdException failure) {
+            return new Changes.Incomplete(Action.DELETE, directory, failure instanceof TooLargeException);
         }
     }
 
@@ -97,19 +94,15 @@ final class RevisionReads {
         Action action = writes.getFirst().hasRequestPut() ? Action.SET : Action.DELETE;
         Key first = calls.path(ranges.getFirst().from());
         try {
-            return changes(ranges, action, first);
-        } catch (EtcdException _) {
-            return new Changes.Incomplete(action, first, false);
+            return changes(ranges);
+        } catch (EtcdException failure) {
+            return new Changes.Incomplete(action, first, failure instanceof TooLargeException);
         }
     }
 
-    private Changes changes(List<ByteRange> ranges, Action action, Key first)
-            throws EtcdException, InterruptedException {
-        Map<ByteString, KeyValue> before = new TreeMap<>(ByteRange.ORDER);
-        Map<ByteString, KeyValue> after = new TreeMap<>(ByteRange.ORDER);
-        if (!read(ranges, revision - 1, before) || !read(ranges, revision, after)) {
-            return new Changes.Incomplete(action, first, true);
-        }
+    private Changes changes(List<ByteRange> ranges) throws EtcdException, InterruptedException {
+        Map<ByteString, KeyValue> before = read(ranges, revision - 1);
+        Map<ByteString, KeyValue> after = read(ranges, revision);
         TreeSet<ByteString> keys = new TreeSet<>(ByteRange.ORDER);
         keys.addAll(before.keySet());
         keys.addAll(after.keySet());
@@ -124,34 +117,20 @@ final class RevisionReads {
         return new Changes.Complete(events);
     }
 
-    /** Reads ranges page by page, and returns false as soon as they exceed the bounds. */
-    private boolean read(List<ByteRange> ranges, long at, Map<ByteString, KeyValue> found)
-            throws EtcdException, InterruptedException {
-        long valueBytes = 0;
-        for (ByteRange range : ranges) {
-            ByteString next = range.from();
-            long limit = FIRST_PAGE_KEYS;
-            boolean hasMore = true;
-            while (hasMore) {
-                RangeRequest request = RangeReader.request(range.startingAt(next))
-                        .setRevision(at)
-                        .setLimit(limit)
-                        .build();
-                RangeResponse page =
-                        retries.repeat(() -> calls.ask(V3Method.RANGE, request)).value();
-                for (KeyValue pair : page.getKvsList()) {
-                    found.put(pair.getKey(), pair);
-                    valueBytes += pair.getValue().size();
-                    next = ByteRange.after(pair.getKey());
-                }
-                if (page.getCount() > maxKeys || found.size() > maxKeys || valueBytes > maxValueBytes) {
-                    return false;
-                }
-                hasMore = page.getMore();
-                limit = Math.clamp(limit * PAGE_BYTES / Math.max(1, page.getSerializedSize()), 1, MAX_PAGE_KEYS);
-            }
-        }
-        return true;
+    /** Throws {@link TooLargeException} as soon as a page shows that the ranges exceed the bounds. */
+    private Map<ByteString, KeyValue> read(List<ByteRange> ranges, long at) throws EtcdException, InterruptedException {
+        Map<ByteString, KeyValue> found = new HashMap<>();
+        AtomicLong valueBytes = new AtomicLong();
+        // Revision 1 is the empty store, and has no predecessor.
+        new RangeScan(calls.at(Math.max(1, at)), retries.awaiting())
+                .readPages(ranges, PageCursor.Paging.BOUNDED, true, (page, _) -> {
+                    for (KeyValue pair : page.getKvsList()) {
+                        found.put(pair.getKey(), pair);
+                        valueBytes.addAndGet(pair.getValue().size());
+                    }
+                    bounds.check(Math.clamp(page.getCount(), found.size(), Integer.MAX_VALUE), valueBytes.get());
+                });
+        return found;
     }
 
     private static Optional<RequestOp> operation(RawRequest request) {

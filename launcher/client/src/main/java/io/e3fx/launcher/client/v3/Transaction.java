@@ -24,9 +24,9 @@ final class Transaction {
      *
      * @param found the previous state of each part's key. A directory delete has a placeholder, unless it was applied
      *     and found no keys
-     * @param revision a reply that holds the revision of the response, or the one at which the transaction was applied
+     * @param revision the revision of the response, or the one at which the transaction was applied
      */
-    record Result(boolean isApplied, List<Optional<KeyValue>> found, Reply<Long> revision) {}
+    record Result(boolean isApplied, List<Optional<KeyValue>> found, long revision) {}
 
     private static final Optional<KeyValue> SOME_KEYS = Optional.of(KeyValue.getDefaultInstance());
 
@@ -50,8 +50,7 @@ final class Transaction {
                 found.add(part.comparesKey() ? first(responses.next().getResponseRange()) : SOME_KEYS);
             }
         }
-        return new Result(
-                isApplied, found, reply.map(response -> response.getHeader().getRevision()));
+        return new Result(isApplied, found, reply.value().getHeader().getRevision());
     }
 
     /** Whether a response created a revision. A repeated directory delete succeeds without one. */
@@ -69,8 +68,7 @@ final class Transaction {
      * @throws EtcdException also if the revisions since then are compacted
      */
     Optional<Result> find(long sinceRevision) throws EtcdException, InterruptedException {
-        Reply<RangeResponse> now = calls.ask(V3Method.RANGE, calls.question());
-        long newest = now.etcdIndex().orElse(0);
+        long newest = calls.ask(V3Method.RANGE, calls.question()).etcdIndex().orElse(0);
         TxnPart witness = parts.stream()
                 .min(Comparator.comparingInt(part -> part.comparesRevision() ? 0 : part.isTree() ? 2 : 1))
                 .orElseThrow();
@@ -79,7 +77,7 @@ final class Transaction {
             long candidate = revision;
             Optional<List<Optional<KeyValue>>> before = appliedAt(candidate);
             if (before.isPresent() || witness.comparesRevision() || witness.isTree()) {
-                return before.map(found -> new Result(true, found, now.map(_ -> candidate)));
+                return before.map(found -> new Result(true, found, candidate));
             }
             revision = nextChange(witness, candidate, newest);
         }
@@ -88,7 +86,7 @@ final class Transaction {
 
     /** The first revision after this one that changed the key or emptied the directory; above the newest if there is none. */
     private long nextChange(TxnPart part, long after, long newest) throws EtcdException, InterruptedException {
-        if (part.write() instanceof Write.DeleteTree tree) {
+        if (part.write() instanceof Write.DeletePrefix tree) {
             long maxRevision = tree.maxRevision().orElse(after);
             Probe isGone = revision -> isEmpty(part, range(revision).setMaxCreateRevision(maxRevision));
             return isGone.holdsAt(after) ? newest + 1 : bisect(after, newest, isGone);
@@ -149,7 +147,7 @@ final class Transaction {
         Iterator<RangeResponse> responses = RevisionReads.all(calls, requests).iterator();
         List<Optional<KeyValue>> found = new ArrayList<>();
         for (TxnPart part : parts) {
-            if (part.write() instanceof Write.DeleteTree tree) {
+            if (part.write() instanceof Write.DeletePrefix tree) {
                 long maxRevision = tree.maxRevision().orElse(revision);
                 if (!isEmpty(part, range(revision))
                         || !isEmpty(part, range(revision - 1).setMinModRevision(maxRevision + 1))) {

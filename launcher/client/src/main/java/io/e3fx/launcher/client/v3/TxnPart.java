@@ -2,8 +2,8 @@ package io.e3fx.launcher.client.v3;
 
 import com.google.protobuf.ByteString;
 import io.e3fx.launcher.client.Action;
-import io.e3fx.launcher.client.Condition;
 import io.e3fx.launcher.client.Event;
+import io.e3fx.launcher.client.Guard;
 import io.e3fx.launcher.client.Ttl;
 import io.e3fx.launcher.client.Write;
 import io.e3fx.messages.Compare;
@@ -22,13 +22,9 @@ import java.util.Optional;
 /** The compares and operations that one write adds to a transaction. Immutable. */
 record TxnPart(Write write, List<Compare> compares, List<RequestOp> operations) {
 
-    /** Whether a write can be part of a transaction; the others are about directories, or need a read first. */
+    /** Whether a write can be part of a transaction; an append needs a read first. */
     static boolean isPossible(Write write) {
-        return !(write instanceof Write.CreateInOrder
-                || write instanceof Write.CreateDirectory
-                || write instanceof Write.SetDirectory
-                || write instanceof Write.UpdateDirectory
-                || write instanceof Write.DeleteDirectory);
+        return !(write instanceof Write.Append || write instanceof Write.Extension);
     }
 
     /**
@@ -39,26 +35,13 @@ record TxnPart(Write write, List<Compare> compares, List<RequestOp> operations) 
      */
     static TxnPart of(Write write, long lease, boolean withOwnKey) {
         ByteString key = Pairs.bytes(write.key().bytes());
+        Guard ofExistingKey = write.guard().equals(Guard.NONE) ? Guard.PRESENT : write.guard();
         return switch (write) {
-            case Write.Set _ -> put(write, lease, List.of());
-            case Write.Create _ -> put(write, lease, exists(key, false));
-            case Write.Update _ -> put(write, lease, exists(key, true));
-            case Write.Swap swap -> put(write, lease, compares(key, swap.condition()));
-            case Write.Refresh refresh ->
-                put(
-                        write,
-                        lease,
-                        refresh.condition()
-                                .map(condition -> compares(key, condition))
-                                .orElseGet(() -> exists(key, true)));
-            case Write.Delete _ -> delete(write, exists(key, true));
-            case Write.DeleteIf delete -> delete(write, compares(key, delete.condition()));
-            case Write.DeleteTree tree -> deleteTree(tree, withOwnKey);
-            case Write.CreateInOrder _,
-                    Write.CreateDirectory _,
-                    Write.SetDirectory _,
-                    Write.UpdateDirectory _,
-                    Write.DeleteDirectory _ ->
+            case Write.Put _ -> put(write, lease, compares(key, write.guard()));
+            case Write.SetTtl _ -> put(write, lease, compares(key, ofExistingKey));
+            case Write.Delete _ -> delete(write, compares(key, ofExistingKey));
+            case Write.DeletePrefix tree -> deleteTree(tree, withOwnKey);
+            case Write.Append _, Write.Extension _ ->
                 throw new IllegalArgumentException(
                         "not supported in a transaction: " + write.getClass().getSimpleName());
         };
@@ -83,7 +66,7 @@ record TxnPart(Write write, List<Compare> compares, List<RequestOp> operations) 
     }
 
     boolean isTree() {
-        return write instanceof Write.DeleteTree;
+        return write instanceof Write.DeletePrefix;
     }
 
     /** Whether this part has a guard on a single key. */
@@ -133,7 +116,7 @@ record TxnPart(Write write, List<Compare> compares, List<RequestOp> operations) 
         PutRequest.Builder put = PutRequest.newBuilder()
                 .setKey(Pairs.bytes(write.key().bytes()))
                 .setValue(Pairs.bytes(write.value()))
-                .setIgnoreValue(write instanceof Write.Refresh)
+                .setIgnoreValue(write instanceof Write.SetTtl)
                 .setLease(lease)
                 .setIgnoreLease(write.ttl() instanceof Ttl.Unchanged)
                 .setPrevKv(true);
@@ -150,7 +133,7 @@ record TxnPart(Write write, List<Compare> compares, List<RequestOp> operations) 
         return new TxnPart(write, compares, List.of(operation(delete)));
     }
 
-    private static TxnPart deleteTree(Write.DeleteTree write, boolean withOwnKey) {
+    private static TxnPart deleteTree(Write.DeletePrefix write, boolean withOwnKey) {
         ByteRange below = ByteRange.below(Pairs.bytes(write.key().prefix()));
         List<DeleteRangeRequest.Builder> ranges = new ArrayList<>();
         ranges.add(DeleteRangeRequest.newBuilder().setKey(below.key()).setRangeEnd(below.rangeEnd()));
@@ -184,17 +167,24 @@ record TxnPart(Write write, List<Compare> compares, List<RequestOp> operations) 
                 .build());
     }
 
-    private static List<Compare> compares(ByteString key, Condition condition) {
+    private static List<Compare> compares(ByteString key, Guard guard) {
+        return switch (guard) {
+            case Guard.Existence.ANY -> List.of();
+            case Guard.Existence.MUST_NOT_EXIST -> exists(key, false);
+            case Guard.Existence.MUST_EXIST -> exists(key, true);
+            case Guard.Matches matches -> matches(key, matches);
+        };
+    }
+
+    private static List<Compare> matches(ByteString key, Guard.Matches guard) {
         List<Compare> compares = new ArrayList<>();
-        condition
-                .prevIndex()
+        guard.modRevision()
                 .ifPresent(revision -> compares.add(Compare.newBuilder()
                         .setKey(key)
                         .setTarget(CompareTarget.MOD)
                         .setModRevision(revision)
                         .build()));
-        condition
-                .prevValue()
+        guard.value()
                 .ifPresent(value -> compares.add(Compare.newBuilder()
                         .setKey(key)
                         .setTarget(CompareTarget.VALUE)

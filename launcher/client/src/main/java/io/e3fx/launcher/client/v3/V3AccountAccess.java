@@ -5,8 +5,8 @@ import io.e3fx.launcher.client.AccountAccess;
 import io.e3fx.launcher.client.AccountChange;
 import io.e3fx.launcher.client.Accounts;
 import io.e3fx.launcher.client.Bytes;
-import io.e3fx.launcher.client.ErrorCode;
 import io.e3fx.launcher.client.EtcdException;
+import io.e3fx.launcher.client.EtcdException.Reason;
 import io.e3fx.launcher.client.Permission;
 import io.e3fx.launcher.client.Permission.Access;
 import io.e3fx.launcher.client.Permission.Keys;
@@ -61,7 +61,7 @@ final class V3AccountAccess implements AccountAccess {
                     .value()
                     .getRolesList();
         } catch (RefusedException refused) {
-            if (!isOn || !refused.error().is(ErrorCode.UNAUTHORIZED)) {
+            if (!isOn || !refused.is(Reason.PERMISSION_DENIED)) {
                 throw refused;
             }
             return own();

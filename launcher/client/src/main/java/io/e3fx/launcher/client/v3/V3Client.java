@@ -1,38 +1,32 @@
 package io.e3fx.launcher.client.v3;
 
-import com.google.protobuf.ByteString;
 import io.e3fx.launcher.client.AccountAccess;
 import io.e3fx.launcher.client.ClientOptions;
 import io.e3fx.launcher.client.ClusterClient;
 import io.e3fx.launcher.client.Endpoint;
-import io.e3fx.launcher.client.ErrorCode;
 import io.e3fx.launcher.client.EtcdException;
+import io.e3fx.launcher.client.EtcdException.Reason;
 import io.e3fx.launcher.client.Event;
 import io.e3fx.launcher.client.Key;
+import io.e3fx.launcher.client.KeyAccess;
 import io.e3fx.launcher.client.KeyCount;
 import io.e3fx.launcher.client.KeyHistory;
 import io.e3fx.launcher.client.KeyNode;
-import io.e3fx.launcher.client.KeyRange;
 import io.e3fx.launcher.client.LeaseAccess;
-import io.e3fx.launcher.client.Listing;
 import io.e3fx.launcher.client.Maintenance;
 import io.e3fx.launcher.client.Member;
 import io.e3fx.launcher.client.MemberStats;
 import io.e3fx.launcher.client.RefusedException;
 import io.e3fx.launcher.client.Reply;
-import io.e3fx.launcher.client.SubtreeListing;
-import io.e3fx.launcher.client.Transactional;
+import io.e3fx.launcher.client.Retries;
 import io.e3fx.launcher.client.UnavailableException;
 import io.e3fx.launcher.client.Watch;
 import io.e3fx.launcher.client.WatchStream;
-import io.e3fx.launcher.client.Write;
 import io.e3fx.launcher.client.http.RawReply;
 import io.e3fx.launcher.client.http.RawRequest;
-import io.e3fx.messages.KeyValue;
 import io.e3fx.messages.MemberListRequest;
 import io.e3fx.messages.MemberListResponse;
 import io.e3fx.messages.RangeRequest;
-import io.e3fx.messages.RangeResponse;
 import io.e3fx.messages.RequestOp;
 import io.e3fx.messages.StatusRequest;
 import io.e3fx.messages.StatusResponse;
@@ -42,8 +36,6 @@ import io.e3fx.messages.WatchRequest;
 import io.e3fx.messages.WatchResponse;
 import io.e3fx.snapshot.SnapshotIndex;
 import java.net.URI;
-import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -57,7 +49,7 @@ import java.util.function.Consumer;
  * A client of etcd's v3 API, over gRPC. The API has no directories, so they are derived from the separators in keys
  * ({@link Key}), and revisions serve as indexes. A restricted user sees only the readable keys.
  */
-public final class V3Client implements ClusterClient, KeyHistory, SubtreeListing {
+public final class V3Client implements ClusterClient, KeyHistory {
 
     /** The endpoint of every snapshot. The name cannot be resolved (RFC 2606). */
     public static final Endpoint SNAPSHOT = Endpoint.parse("http://snapshot.invalid");
@@ -99,15 +91,15 @@ public final class V3Client implements ClusterClient, KeyHistory, SubtreeListing
 
     /**
      * Returns a client that reads keys as they were at a revision, without TTLs, and rejects writes. Once the revision
-     * is compacted, reads fail with {@link ErrorCode#EVENT_INDEX_CLEARED}. It shares this client's connections and is
+     * is compacted, reads fail with {@link Reason#COMPACTED}. It shares this client's connections and is
      * closed with it.
      */
-    public ClusterClient at(long revision) {
+    public V3Client at(long revision) {
         return new V3Client(calls.at(revision), ConcurrentHashMap.newKeySet());
     }
 
     /** The same as {@link #at} with serializable reads, which need no quorum. Choose the member with {@link #via}. */
-    public ClusterClient serializableAt(long revision) {
+    public V3Client serializableAt(long revision) {
         return new V3Client(calls.serializableAt(revision), ConcurrentHashMap.newKeySet());
     }
 
@@ -142,131 +134,13 @@ public final class V3Client implements ClusterClient, KeyHistory, SubtreeListing
     }
 
     @Override
-    public Reply<KeyNode> list(Key path, Listing listing) throws EtcdException, InterruptedException {
-        boolean isRoot = path.isRoot();
-        listing.begin();
-        boolean mayHaveOwn = !isRoot
-                && !calls.readableOf(ByteRange.only(Pairs.bytes(path.bytes()))).isEmpty();
-        Reply<RangeResponse> reply = calls.ask(
-                V3Method.RANGE,
-                mayHaveOwn
-                        ? RangeRequest.newBuilder()
-                                .setKey(Pairs.bytes(path.bytes()))
-                                .setRevision(calls.pinnedRevision())
-                                .build()
-                        : calls.question());
-        Optional<KeyValue> own =
-                mayHaveOwn ? reply.value().getKvsList().stream().findFirst() : Optional.empty();
-        long revision = reply.etcdIndex().orElse(0);
-        DirectoryRead level = new DirectoryRead(calls, listing, directories, revision);
-        if (!path.isOwn()) {
-            for (Part part : Part.of(path, ByteString.copyFromUtf8(String.valueOf(calls.separator())))) {
-                for (ByteRange range : calls.readableOf(part.range())) {
-                    level.read(range, part.prefix());
-                }
-            }
-            level.end();
-        }
-        boolean isMarked = own.isPresent() && Pairs.isDirectory(own.get());
-        if (isRoot || isMarked || level.count() > 0) {
-            if (own.isPresent() && !isMarked) {
-                listing.child(listing.wantsValues() ? key(path.own(), own.get()) : Pairs.key(path.own(), own.get()));
-            }
-            return reply.map(_ -> Pairs.directory(path, 0));
-        }
-        if (!mayHaveOwn
-                && calls.readableOf(ByteRange.below(Pairs.bytes(path.prefix()))).isEmpty()) {
-            throw GrpcErrors.refused(ErrorCode.UNAUTHORIZED, "permission denied", path, revision, reply.endpoint());
-        }
-        if (own.isEmpty()) {
-            throw GrpcErrors.notFound(path, revision, reply.endpoint());
-        }
-        KeyNode key = key(path, own.get());
-        return reply.map(_ -> key);
+    public KeyAccess keys() {
+        return new V3Keys(this, directories, Retries.brief(calls.scheduler()), Optional.empty(), () -> {});
     }
 
-    @Override
-    public void listAll(Key directory, Listing listing) throws EtcdException, InterruptedException {
-        listing.begin();
-        var _ = new SubtreeRead(calls, new RangeReader(calls, 0), listing, true).readBelow(directory);
-    }
-
-    @Override
-    public void listWhole(Key path, Listing listing) throws EtcdException, InterruptedException {
-        listing.begin();
-        new SubtreeRead(calls, new RangeReader(calls, 0), listing, true).readWhole(path);
-    }
-
-    @Override
-    public List<KeyRange> unreadable() throws EtcdException, InterruptedException {
-        return ByteRange.ALL.without(calls.readableOf(ByteRange.ALL));
-    }
-
-    @Override
-    public long listAtOneRevision(List<Key> selection, Listing listing) throws EtcdException, InterruptedException {
-        listing.begin();
-        RangeReader reader = RangeReader.pinned(calls);
-        SubtreeRead read = new SubtreeRead(calls, reader, listing, false);
-        for (Key path : selection) {
-            read.readWhole(path);
-        }
-        return reader.revision();
-    }
-
-    @Override
-    public List<KeyNode> readAll(List<Key> keys) throws EtcdException, InterruptedException {
-        List<Key> readable = new ArrayList<>();
-        for (Key key : keys) {
-            if (!calls.readableOf(ByteRange.only(Pairs.bytes(key.bytes()))).isEmpty()) {
-                readable.add(key);
-            }
-        }
-        List<RangeResponse> responses = new RangeReader(calls, 0)
-                .readAll(readable.stream()
-                        .map(key -> RangeRequest.newBuilder().setKey(Pairs.bytes(key.bytes())))
-                        .toList());
-        List<KeyNode> nodes = new ArrayList<>();
-        for (int i = 0; i < responses.size(); i++) {
-            for (KeyValue pair : responses.get(i).getKvsList()) {
-                nodes.add(Pairs.withValue(readable.get(i), pair));
-            }
-        }
-        return nodes;
-    }
-
-    @Override
-    public Optional<Duration> leaseTtl(long lease) throws EtcdException, InterruptedException {
-        return new KeyExpirations(calls).left(lease);
-    }
-
-    private KeyNode key(Key path, KeyValue pair) throws EtcdException, InterruptedException {
-        return new KeyExpirations(calls).withTtl(Pairs.key(path, pair));
-    }
-
-    /** A range of a directory's keys whose child names all follow the same prefix. */
-    private record Part(ByteRange range, ByteString prefix) {
-        /** The root has three parts: the keys with a leading separator, and those that sort before and after them. */
-        static List<Part> of(Key directory, ByteString separator) {
-            if (!directory.isRoot()) {
-                ByteString prefix = Pairs.bytes(directory.prefix());
-                return List.of(new Part(ByteRange.below(prefix), prefix));
-            }
-            ByteRange separated = ByteRange.below(separator);
-            return List.of(
-                    new Part(new ByteRange(ByteString.EMPTY, separator), ByteString.EMPTY),
-                    new Part(separated, separator),
-                    new Part(new ByteRange(separated.end(), ByteString.EMPTY), ByteString.EMPTY));
-        }
-    }
-
-    @Override
-    public Reply<Event> write(Write write) throws EtcdException, InterruptedException {
-        return new Transactions(calls).write(write);
-    }
-
-    @Override
-    public Optional<Transactional> transactions() {
-        return Optional.of(new Transactions(calls));
+    /** Keys that reread the user's permissions before each listing of {@code top}, and report a change. */
+    public KeyAccess keys(Key top, Runnable permissionsChanged) {
+        return new V3Keys(this, directories, Retries.brief(calls.scheduler()), Optional.of(top), permissionsChanged);
     }
 
     /**
@@ -281,34 +155,11 @@ public final class V3Client implements ClusterClient, KeyHistory, SubtreeListing
     }
 
     @Override
-    public List<Event> changes(Key key, long since) throws EtcdException, InterruptedException {
-        Reply<RangeResponse> now = calls.ask(V3Method.RANGE, calls.question());
-        long revisions = now.etcdIndex().orElse(0) - Math.max(since, 1) + 1;
-        if (revisions <= DEFAULT_REVISIONS) {
-            List<Event> events = new ArrayList<>();
-            Coverage coverage = past(now, Watch.key(key), revisions, events::add);
-            if (coverage.isConfirmed() && !coverage.isCompacted()) {
-                return events;
-            }
-        }
-        throw GrpcErrors.refused(
-                ErrorCode.EVENT_INDEX_CLEARED,
-                "The history since revision " + since + " is compacted, too long or unconfirmed",
-                key,
-                now.etcdIndex().orElse(0),
-                now.endpoint());
-    }
-
-    @Override
     public Coverage past(Key path, Watch.Scope scope, long maxRevisions, Consumer<? super Event> sink)
             throws EtcdException, InterruptedException {
         Watch place = scope == Watch.Scope.KEY ? Watch.key(path) : Watch.subtree(path);
-        return past(calls.ask(V3Method.RANGE, calls.question()), place, maxRevisions, sink);
-    }
-
-    /** Reads from the member that reported the current revision, because another one may lag. */
-    private Coverage past(Reply<?> now, Watch place, long maxRevisions, Consumer<? super Event> sink)
-            throws EtcdException, InterruptedException {
+        Reply<?> now = calls.ask(V3Method.RANGE, calls.question());
+        // Read from the member that reported the current revision, because another one may lag.
         V3Client member = via(now.endpoint());
         PastChanges.Opening opening = (range, since) -> member.watch(List.of(range), place, since, new HashSet<>());
         return new PastChanges(member.calls, opening, now.etcdIndex().orElse(0), maxRevisions, sink).read(place);
@@ -320,7 +171,7 @@ public final class V3Client implements ClusterClient, KeyHistory, SubtreeListing
         if (since > 0 && readable.size() > 1) {
             // Ranges are watched independently, so the last event of one is not a safe resume point for the others.
             throw GrpcErrors.refused(
-                    ErrorCode.EVENT_INDEX_CLEARED,
+                    Reason.COMPACTED,
                     "A watch on multiple ranges cannot be resumed",
                     path,
                     since,
@@ -403,7 +254,7 @@ public final class V3Client implements ClusterClient, KeyHistory, SubtreeListing
         try {
             reply = calls.ask(V3Method.STATUS, StatusRequest.getDefaultInstance());
         } catch (RefusedException rejected) {
-            return untoldStats(rejected.endpoint());
+            return untoldStats(rejected.endpoint().orElseThrow(() -> rejected));
         }
         StatusResponse status = reply.value();
         long id = status.getHeader().getMemberId();
@@ -452,8 +303,8 @@ public final class V3Client implements ClusterClient, KeyHistory, SubtreeListing
         return new MemberStats(id, "", role, Optional.empty(), Optional.empty(), Optional.empty());
     }
 
-    @Override
-    public boolean refreshPermissions() throws EtcdException, InterruptedException {
+    /** Reads the user's permissions again, and returns whether the readable keys changed. */
+    boolean refreshPermissions() throws EtcdException, InterruptedException {
         return calls.refreshPermissions();
     }
 

@@ -1,0 +1,37 @@
+package io.e3fx.app.session.v2;
+
+import io.e3fx.launcher.client.EtcdError;
+import io.e3fx.launcher.client.v2.ErrorCode;
+import java.util.Optional;
+
+/** Selects texts by the error code of a v2 response. */
+public final class V2ErrorTexts {
+    private V2ErrorTexts() {}
+
+    /** The bundle key of a complete message, whose argument is the error's cause. */
+    public static Optional<String> message(EtcdError error) {
+        int code = error.errorCode().orElse(0);
+        return switch (code) {
+            case ErrorCode.COMPARE_FAILED,
+                    ErrorCode.NOT_A_FILE,
+                    ErrorCode.NOT_A_DIRECTORY,
+                    ErrorCode.KEY_EXISTS,
+                    ErrorCode.ROOT_READ_ONLY,
+                    ErrorCode.DIRECTORY_NOT_EMPTY -> Optional.of("problem." + code);
+            default -> Optional.empty();
+        };
+    }
+
+    /** The name of the advice that follows the server's own message. */
+    public static Optional<String> nextStep(EtcdError error) {
+        return switch (error.errorCode().orElse(0)) {
+            case 106, 200, 201, 202, 203, 204, 205, 206, 207, 208, 209, 210, 403, 404 -> Optional.of("FIX_REQUEST");
+            case 211, 212 -> Optional.of("FIX_REFRESH");
+            case 103, 109 -> Optional.of("CHECK_MEMBERS");
+            case 300, 301 -> Optional.of("AWAIT_ELECTION");
+            case 400 -> Optional.of("RECONNECT");
+            case 402, 500 -> Optional.of("OTHER_MEMBER");
+            default -> Optional.empty();
+        };
+    }
+}

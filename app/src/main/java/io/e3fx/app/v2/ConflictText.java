@@ -1,0 +1,50 @@
+package io.e3fx.app.v2;
+
+import io.e3fx.keyspace.task.Messages;
+import io.e3fx.launcher.client.EtcdException;
+import io.e3fx.launcher.client.Guard;
+import io.e3fx.launcher.client.Key;
+import io.e3fx.launcher.client.KeyAccess;
+import io.e3fx.launcher.client.WriteOutcome;
+import java.util.Optional;
+
+/**
+ * The message for a conflict that the v2 API reports as "key exists" or "key not found".
+ *
+ * @param name the bundle key
+ */
+public record ConflictText(String name, Key subject) {
+    /** Absent for any other outcome, and for v3. Blocks. */
+    public static Optional<ConflictText> of(KeyAccess keys, Guard guard, WriteOutcome outcome) {
+        if (!(outcome instanceof WriteOutcome.Conflict(Key key, var current))
+                || keys.revisions().isPresent()) {
+            return Optional.empty();
+        }
+        if (guard.equals(Guard.ABSENT)) {
+            return Optional.of(new ConflictText("problem.105", key));
+        }
+        return current.isPresent()
+                ? Optional.empty()
+                : Optional.of(new ConflictText("problem.100", firstMissing(keys, key)));
+    }
+
+    /** The v2 API names the first missing component of a path. */
+    private static Key firstMissing(KeyAccess keys, Key key) {
+        Key missing = key;
+        try {
+            while (!missing.parent().isRoot()
+                    && keys.read(missing.parent()).node().isEmpty()) {
+                missing = missing.parent();
+            }
+        } catch (EtcdException _) {
+            // The path found so far is missing too.
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+        return missing;
+    }
+
+    public String in(Messages texts) {
+        return texts.get(name, subject);
+    }
+}

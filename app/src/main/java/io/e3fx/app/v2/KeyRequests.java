@@ -1,0 +1,110 @@
+package io.e3fx.app.v2;
+
+import io.e3fx.launcher.client.Bytes;
+import io.e3fx.launcher.client.Guard;
+import io.e3fx.launcher.client.Key;
+import io.e3fx.launcher.client.KeyNode;
+import io.e3fx.launcher.client.Ttl;
+import io.e3fx.launcher.client.Write;
+import io.e3fx.launcher.client.http.RawRequest;
+import io.e3fx.launcher.client.v2.DirectoryWrite;
+
+/** The v2 requests for operations on keys, to be shown by the app as commands. Stateless. */
+public final class KeyRequests {
+
+    private static final String VALUE = "value";
+    private static final String PREV_EXIST = "prevExist";
+    private static final String TRUE = "true";
+    private static final String FALSE = "false";
+
+    private KeyRequests() {}
+
+    /** Reads a key. */
+    public static RawRequest read(Key key) {
+        return RawRequest.ofKey("GET", key.bytes().text());
+    }
+
+    /** Reads the children of a directory, in the order of their names. */
+    public static RawRequest list(Key directory) {
+        return read(directory).query("sorted", TRUE);
+    }
+
+    /** Reads a directory recursively. */
+    public static RawRequest subtree(Key directory) {
+        return list(directory).query("recursive", TRUE);
+    }
+
+    /** Waits for the next change at or below a key. */
+    public static RawRequest watch(Key key) {
+        return read(key).query("wait", TRUE).query("recursive", TRUE);
+    }
+
+    /**
+     * Writes a key if it has not changed since it was read. An expiring key is given the TTL that remained at that
+     * read, because the swap would otherwise make it permanent.
+     */
+    public static RawRequest save(KeyNode node, Bytes value) {
+        Ttl ttl = node.sameTtl();
+        return of(new Write.Put(node.key(), value, ttl, Guard.modRevision(node.modRevision())));
+    }
+
+    /** Changes a key. */
+    public static RawRequest of(Write write) {
+        return switch (write) {
+            case Write.Put w -> guarded(put(w.key(), w.value(), w.ttl()), w.guard());
+            case Write.Append w ->
+                withTtl(
+                        RawRequest.ofKey("POST", w.key().bytes().text())
+                                .form(VALUE, w.value().text()),
+                        w.ttl());
+            case Write.SetTtl w -> refresh(w);
+            case Write.Delete w -> conditional(delete(w.key()), w.guard());
+            case DirectoryWrite.Delete w -> delete(w.key()).query("dir", TRUE);
+            case Write.Extension w -> guarded(directory(w.key(), w.ttl()), w.guard());
+            case Write.DeletePrefix w -> delete(w.key()).query("recursive", TRUE);
+        };
+    }
+
+    private static RawRequest put(Key key, Bytes value, Ttl ttl) {
+        return withTtl(RawRequest.ofKey("PUT", key.bytes().text()).form(VALUE, value.text()), ttl);
+    }
+
+    private static RawRequest directory(Key key, Ttl ttl) {
+        return withTtl(RawRequest.ofKey("PUT", key.bytes().text()).form("dir", TRUE), ttl);
+    }
+
+    private static RawRequest delete(Key key) {
+        return RawRequest.ofKey("DELETE", key.bytes().text());
+    }
+
+    private static RawRequest refresh(Write.SetTtl refresh) {
+        RawRequest request = withTtl(
+                RawRequest.ofKey("PUT", refresh.key().bytes().text())
+                        .query(PREV_EXIST, TRUE)
+                        .form("refresh", TRUE),
+                refresh.ttl());
+        return conditional(request, refresh.guard());
+    }
+
+    private static RawRequest guarded(RawRequest put, Guard guard) {
+        if (guard.equals(Guard.ABSENT)) {
+            return put.query(PREV_EXIST, FALSE);
+        }
+        return guard.equals(Guard.PRESENT) ? put.query(PREV_EXIST, TRUE) : conditional(put, guard);
+    }
+
+    private static RawRequest conditional(RawRequest request, Guard guard) {
+        if (!(guard instanceof Guard.Matches(var modRevision, var value))) {
+            return request;
+        }
+        RawRequest first =
+                modRevision.isPresent() ? request.query("prevIndex", Long.toString(modRevision.getAsLong())) : request;
+        return value.isPresent() ? first.query("prevValue", value.get().text()) : first;
+    }
+
+    private static RawRequest withTtl(RawRequest request, Ttl ttl) {
+        return ttl.time()
+                .map(time -> request.form("ttl", Long.toString(time.seconds())))
+                .orElse(request);
+    }
+}

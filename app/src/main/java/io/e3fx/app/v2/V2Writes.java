@@ -1,0 +1,24 @@
+package io.e3fx.app.v2;
+
+import io.e3fx.launcher.client.Guard;
+import io.e3fx.launcher.client.Key;
+import io.e3fx.launcher.client.Ttl;
+import io.e3fx.launcher.client.Write;
+import io.e3fx.launcher.client.v2.DirectoryWrite;
+
+/** Builds the directory writes of forms. */
+public final class V2Writes {
+    private V2Writes() {}
+
+    public static Write putDirectory(Key key, Ttl ttl, Guard.Existence guard) {
+        return switch (guard) {
+            case MUST_NOT_EXIST -> new DirectoryWrite.Create(key, ttl);
+            case MUST_EXIST -> new DirectoryWrite.Update(key, ttl);
+            case ANY -> new DirectoryWrite.Set(key, ttl);
+        };
+    }
+
+    public static Write deleteDirectory(Key key) {
+        return new DirectoryWrite.Delete(key);
+    }
+}

@@ -1,0 +1,73 @@
+package io.e3fx.app;
+
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+
+import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.importer.ImportOption;
+import com.tngtech.archunit.junit.AnalyzeClasses;
+import com.tngtech.archunit.junit.ArchTest;
+import com.tngtech.archunit.lang.ArchRule;
+import io.e3fx.keyspace.destination.PlanTree;
+import io.e3fx.launcher.client.EtcdError;
+import io.e3fx.launcher.client.EtcdException;
+import io.e3fx.launcher.client.KeyNode;
+import io.e3fx.launcher.client.v2.DirectoryWrite;
+import io.e3fx.launcher.client.v2.ErrorCode;
+
+/** Rules about the data model that span the client, the keyspace module, the command line and the app. */
+@AnalyzeClasses(
+        packages = {"io.e3fx.app", "io.e3fx.keyspace", "io.e3fx.launcher"},
+        packagesOf = EtcdException.class,
+        importOptions = ImportOption.DoNotIncludeTests.class)
+class ModelArchitectureTest {
+    @ArchTest
+    static final ArchRule v2WritesStayInV2Packages = noClasses()
+            .that()
+            .resideOutsideOfPackage("..v2..")
+            .should()
+            .dependOnClassesThat()
+            .areAssignableTo(DirectoryWrite.class);
+
+    /** Constants are inlined, so this also checks the methods that expose a code. The failure types only carry it. */
+    @ArchTest
+    static final ArchRule v2ErrorCodesStayInV2Packages = noClasses()
+            .that()
+            .resideOutsideOfPackage("..v2..")
+            .and()
+            .doNotBelongToAnyOf(EtcdError.class, EtcdException.class)
+            .should()
+            .dependOnClassesThat()
+            .belongToAnyOf(ErrorCode.class)
+            .orShould()
+            .callMethod(EtcdError.class, "errorCode")
+            .orShould()
+            .callMethod(EtcdError.class, "is", int.class);
+
+    @ArchTest
+    static final ArchRule v3DoesNotDependOnV2 = noClasses()
+            .that()
+            .resideInAPackage("..client.v3..")
+            .should()
+            .dependOnClassesThat()
+            .resideInAPackage("..v2..");
+
+    /** PlanTree is the tree of the preview, and Change labels a row of the journal. */
+    @ArchTest
+    static final ArchRule plansDoNotAskForDirectories = noClasses()
+            .that()
+            .resideInAPackage("io.e3fx.keyspace..")
+            .and()
+            .resideOutsideOfPackage("..v2..")
+            .and()
+            .doNotBelongToAnyOf(PlanTree.class, io.e3fx.keyspace.undo.Change.class)
+            .should()
+            .accessTargetWhere(DescribedPredicate.describe(
+                    "it is KeyNode.isDirectory",
+                    access -> access.getTargetOwner().isEquivalentTo(KeyNode.class)
+                            && access.getName().equals("isDirectory")));
+
+    @ArchTest
+    static final ArchRule keyspacePackagesHaveNoCycles =
+            slices().matching("io.e3fx.keyspace.(*)..").should().beFreeOfCycles();
+}

@@ -1,0 +1,125 @@
+package io.e3fx.app.session;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.e3fx.launcher.client.ApiVersion;
+import io.e3fx.launcher.client.EtcdException;
+import io.e3fx.launcher.client.Key;
+import io.e3fx.launcher.client.KeyNode;
+import io.e3fx.launcher.client.Subtree;
+import io.e3fx.launcher.client.TooLargeException;
+import io.e3fx.launcher.client.Write;
+import io.e3fx.testkit.TestKit;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+class SubtreeTest {
+
+    private static final Subtree.Bounds FIVE = new Subtree.Bounds(5, 1000);
+
+    @AutoClose
+    private final TestKit kit = new TestKit();
+
+    private final KitKeys keys = new KitKeys(kit, ApiVersion.V3);
+
+    @Test
+    void readsEachDirectoryBeforeItsContents() throws Exception {
+        keys.use(ApiVersion.V2);
+        keys.put("/a/b/c", "1");
+        keys.put("/a/d", "22");
+        Subtree subtree = read("/a", FIVE);
+        assertThat(subtree.nodes())
+                .extracting(KeyNode::key)
+                .containsExactly(Key.of("/a"), Key.of("/a/b"), Key.of("/a/d"), Key.of("/a/b/c"));
+        assertThat(subtree.keyCount()).isEqualTo(2);
+        assertThat(subtree.directoryCount()).isEqualTo(2);
+        assertThat(subtree.valueBytes()).isEqualTo(3);
+        assertThat(keys.takeReads()).containsExactly("/a", "/a/b");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void readsSingleKey(ApiVersion api) throws Exception {
+        keys.use(api);
+        keys.put("/k", "v");
+        assertThat(read("/k", FIVE))
+                .isEqualTo(new Subtree(List.of(keys.node("/k").orElseThrow())));
+    }
+
+    @Test
+    void stopsAtNodeLimit() throws Exception {
+        keys.use(ApiVersion.V2);
+        keys.putMany(4, i -> "/a/" + i, "");
+        assertThat(read("/a", FIVE).nodes()).hasSize(5);
+        keys.put("/a/4", "");
+        assertThatThrownBy(() -> read("/a", FIVE)).isEqualTo(new TooLargeException(6));
+    }
+
+    @Test
+    void stopsAtByteLimit() throws Exception {
+        keys.use(ApiVersion.V2);
+        keys.put("/a/k", "\u00e9");
+        assertThat(read("/a", new Subtree.Bounds(5, 2)).valueBytes()).isEqualTo(2);
+        keys.put("/a/l", "1");
+        assertThatThrownBy(() -> read("/a", new Subtree.Bounds(5, 2))).isEqualTo(new TooLargeException(2));
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void stopsWithinLargeDirectory(ApiVersion api) throws Exception {
+        keys.use(api);
+        keys.putMany(100, i -> "/a/%02d".formatted(i), "");
+        assertThatThrownBy(() -> read("/a", FIVE)).isEqualTo(new TooLargeException(6));
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void reportsMissingPath(ApiVersion api) throws Exception {
+        keys.use(api);
+        assertThatThrownBy(() -> read("/none", FIVE))
+                .hasFieldOrPropertyWithValue("reason", EtcdException.Reason.NOT_FOUND);
+    }
+
+    @Test
+    void stopsWhenCancelled() throws Exception {
+        keys.use(ApiVersion.V2);
+        keys.put("/a/b/c", "1");
+        List<Integer> seen = new ArrayList<>();
+        assertThatThrownBy(() -> Subtree.read(keys, Key.of("/a"), FIVE, count -> {
+                    seen.add(count);
+                    Thread.currentThread().interrupt();
+                }))
+                .isInstanceOf(InterruptedException.class);
+        assertThat(seen).containsExactly(2);
+    }
+
+    @Test
+    void omitsDirectoryThatIsDeletedDuringTheRead() throws Exception {
+        keys.use(ApiVersion.V2);
+        keys.put("/a/b/c", "1");
+        Subtree subtree =
+                Subtree.read(keys, Key.of("/a"), FIVE, _ -> keys.write(new Write.DeletePrefix(Key.of("/a/b"))));
+        assertThat(subtree.nodes()).extracting(KeyNode::key).containsExactly(Key.of("/a"));
+    }
+
+    @Test
+    void hasOnlyKeysUnlessDirectoriesAreAdded() throws Exception {
+        keys.put("/a", "1");
+        keys.put("/a/b/c", "2");
+        Key top = Key.of("/a");
+        Subtree subtree = read("/a", FIVE);
+        assertThat(subtree.nodes()).extracting(KeyNode::key).containsExactly(Key.of("/a/b/c"), top.own());
+        assertThat(subtree.withDirectories(top).nodes())
+                .extracting(KeyNode::key)
+                .containsExactly(top, Key.of("/a/b"), Key.of("/a/b/c"), top.own());
+    }
+
+    private Subtree read(String path, Subtree.Bounds bounds) throws Exception {
+        return Subtree.read(keys, Key.of(path), bounds, _ -> {});
+    }
+}

@@ -1,0 +1,120 @@
+package io.e3fx.app.session;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
+
+import com.sun.net.httpserver.HttpServer;
+import io.e3fx.app.fx.Texts;
+import io.e3fx.launcher.client.ApiVersion;
+import io.e3fx.launcher.client.Bytes;
+import io.e3fx.launcher.client.Endpoint;
+import io.e3fx.launcher.client.EtcdException;
+import io.e3fx.launcher.client.Key;
+import io.e3fx.launcher.client.KeyAccess;
+import io.e3fx.launcher.client.Mutation;
+import io.e3fx.launcher.client.Ttl;
+import io.e3fx.launcher.client.Write;
+import io.e3fx.launcher.client.WriteOutcome;
+import io.e3fx.launcher.client.v2.DirectoryWrite;
+import io.e3fx.launcher.client.v2.V2Client;
+import io.e3fx.testkit.SentRequest;
+import io.e3fx.testkit.TestKit;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.stream.IntStream;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.junit.jupiter.api.Test;
+
+class V2KeysTest {
+
+    @Test
+    void aKeyWhoseNameIsNoTextIsNotSaidToBeGone() throws Exception {
+        assertThat(read("/a", "{\"errorCode\":100,\"message\":\"Key not found\",\"cause\":\"/a\"}")
+                        .node())
+                .isEmpty();
+        assertThat(sentence(() ->
+                        read("/a\uFFFD", "{\"errorCode\":100,\"message\":\"Key not found\",\"cause\":\"/a\uFFFD\"}")))
+                .startsWith("Cannot access /a\uFFFD");
+    }
+
+    @Test
+    void whoMayNotReadIsNotAskedForAPassword() throws Exception {
+        String refusal =
+                "{\"errorCode\":110,\"message\":\"The request requires user authentication\",\"cause\":\"Insufficient credentials\"}";
+        assertThat(sentence(() -> read("/a", refusal)))
+                .startsWith("Permission denied")
+                .doesNotContain("password");
+    }
+
+    @Test
+    void bytesThatTheV2ApiWouldChangeAreNotSent() throws Exception {
+        Bytes bytes = Bytes.of(new byte[] {(byte) 0xff});
+        for (Write write : List.of(
+                Write.put(Key.of("/a"), bytes, Ttl.NONE),
+                new DirectoryWrite.Create(Key.of(bytes, Key.SLASH), Ttl.NONE))) {
+            WriteOutcome result = ask("{}", keys -> keys.write(write));
+            assertThat(result)
+                    .isInstanceOfSatisfying(
+                            WriteOutcome.Rejected.class,
+                            refused -> assertThat(refused.failure().details()).contains("binary keys or values"));
+        }
+    }
+
+    @Test
+    void resolvesAStalledV2WriteWhileTheRestOfTheMutationContinues() {
+        try (TestKit kit = new TestKit()) {
+            KitKeys keys = new KitKeys(kit, ApiVersion.V2);
+            Mutation mutation = new Mutation(IntStream.range(0, 1_100)
+                    .mapToObj(i -> Mutation.Group.of(Write.create(Key.of("/k" + i), Bytes.of("v"), Ttl.NONE)))
+                    .toList());
+            Queue<Mutation.Step> results = new ConcurrentLinkedQueue<>();
+            var _ = keys.traffic().holdNextResponse(SentRequest::isWrite);
+
+            var _ = kit.clock().call(() -> {
+                keys.apply(mutation, 4, () -> false, results::addAll);
+                return results;
+            });
+
+            assertThat(results)
+                    .hasSize(1_100)
+                    .filteredOn(write -> !(write.outcome() instanceof WriteOutcome.Applied))
+                    .isEmpty();
+        }
+    }
+
+    private static String sentence(ThrowingCallable read) {
+        return new ProblemTexts(Texts.load()::get).apply(catchThrowableOfType(EtcdException.class, read));
+    }
+
+    /** Reads a key from a server that sends the given response. */
+    private static KeyAccess.Lookup read(String key, String answer) throws Exception {
+        return ask(answer, keys -> keys.read(Key.of(key)));
+    }
+
+    private interface Call<T> {
+        T apply(KeyAccess keys) throws Exception;
+    }
+
+    private static <T> T ask(String answer, Call<T> call) throws Exception {
+        HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        server.createContext("/", exchange -> {
+            byte[] body = answer.getBytes(StandardCharsets.UTF_8);
+            exchange.getResponseHeaders().add("Content-Type", "application/json");
+            exchange.sendResponseHeaders(answer.contains("110") ? 401 : 404, body.length);
+            exchange.getResponseBody().write(body);
+            exchange.close();
+        });
+        server.start();
+        Endpoint endpoint =
+                Endpoint.parse("http://127.0.0.1:" + server.getAddress().getPort());
+        try (V2Client client = new V2Client(List.of(endpoint))) {
+            return call.apply(client.keys());
+        } finally {
+            server.stop(0);
+        }
+    }
+}

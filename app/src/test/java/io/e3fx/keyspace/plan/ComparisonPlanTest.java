@@ -1,0 +1,200 @@
+package io.e3fx.keyspace.plan;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.e3fx.app.fx.Texts;
+import io.e3fx.app.session.KitKeys;
+import io.e3fx.app.session.Trait;
+import io.e3fx.keyspace.formats.KeyNaming;
+import io.e3fx.keyspace.formats.Loss;
+import io.e3fx.keyspace.plan.KeyDifference.Kind;
+import io.e3fx.keyspace.plan.Planner.Scope;
+import io.e3fx.keyspace.task.Job;
+import io.e3fx.keyspace.task.TaskFailure;
+import io.e3fx.keyspace.task.TaskReport;
+import io.e3fx.launcher.client.ApiVersion;
+import io.e3fx.launcher.client.Bytes;
+import io.e3fx.launcher.client.Key;
+import io.e3fx.launcher.client.KeyNode;
+import io.e3fx.testkit.TestKit;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Finding and applying differences. */
+class ComparisonPlanTest {
+
+    @AutoClose
+    private final TestKit kit = new TestKit();
+
+    private final KitKeys here = new KitKeys(kit, ApiVersion.V3);
+
+    @TempDir
+    Path home;
+
+    private KeyNaming naming() {
+        return new KeyNaming(here.access().has(Trait.TEXT_PATHS), here.access().separator());
+    }
+
+    private Planner planner() {
+        return new Planner(here, OperationLimits.defaults(), kit.clock());
+    }
+
+    private Differences ofFile(String name, String text, String directory, Scope scope) throws Exception {
+        Path file = Files.writeString(home.resolve(name), text);
+        return planner().compareFile(file, naming(), directory, scope);
+    }
+
+    private static Map<String, Kind> kinds(Differences differences) {
+        return differences.list().stream()
+                .collect(Collectors.toMap(one -> one.key().toString(), KeyDifference::kind));
+    }
+
+    private TaskReport run(Plan plan) {
+        return kit.clock()
+                .call(() -> new PlanRun(here, plan, OperationLimits.defaults(), kit.clock()).run(new Job.Monitor() {
+                    @Override
+                    public boolean isCancelled() {
+                        return false;
+                    }
+
+                    @Override
+                    public void progress(int doneCount, int totalCount) {}
+                }));
+    }
+
+    @Test
+    void comparesFileWithDirectory() throws Exception {
+        here.use(ApiVersion.V2);
+        here.put("/app/same", "1");
+        here.put("/app/db/host", "old");
+        here.put("/app/way", "a key");
+        here.put("/app/mine", "x");
+        String text = "{\"same\":1,\"db\":{\"host\":\"new\",\"port\":5432},\"way\":{\"in\":2},\"none\":null}";
+        Differences differences = ofFile("a.json", text, "app/", Scope.BOTH);
+        assertThat(kinds(differences))
+                .isEqualTo(Map.of(
+                        "/app/same", Kind.SAME,
+                        "/app/db/host", Kind.CHANGED,
+                        "/app/db/port", Kind.NEW,
+                        "/app/way/in", Kind.BLOCKED,
+                        "/app/mine", Kind.ONLY_HERE));
+        assertThat(differences.list().stream()
+                        .filter(one -> one.kind() == Kind.BLOCKED)
+                        .flatMap(one -> one.obstacle().stream())
+                        .map(TaskFailure.Blocked::cause))
+                .containsExactly(Key.of("/app/way"));
+        assertThat(differences.losses().names()).isEqualTo(Map.of(Loss.NO_VALUE, List.of("none")));
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void prefixesAbsoluteKeysOnlyIfOutsideDirectory(ApiVersion api) throws Exception {
+        here.use(api);
+        String text =
+                "{\"kvs\":[{\"key\":\"%s\"}]}".formatted(Bytes.of("/app/a").base64());
+        assertThat(kinds(ofFile("a.json", text, "/app", Scope.THERE))).containsOnlyKeys("/app/a");
+        assertThat(kinds(ofFile("a.json", text, "/", Scope.THERE))).containsOnlyKeys("/app/a");
+        assertThat(kinds(ofFile("a.json", text, "/copy", Scope.THERE))).containsOnlyKeys("/copy/app/a");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void appliesOnlySelectedDifferences(ApiVersion api) throws Exception {
+        here.use(api);
+        here.put("/app/a", "1");
+        here.put("/app/b", "1");
+        here.put("/app/c", "1");
+        Differences differences = ofFile("x.env", "a=2\nb=2\nd=2\ne=2\n", "/app", Scope.BOTH);
+        TaskReport report = run(differences.taking(Set.of(Key.of("/app/a"), Key.of("/app/c"), Key.of("/app/d"))));
+        assertThat(report.isAllDone()).isTrue();
+        assertThat(report.applied().done(Texts.load())).isEqualTo("Created 1 key, updated 1 key, deleted 1 key");
+        assertThat(here.paths()).containsExactly("/app", "/app/a", "/app/b", "/app/d");
+        assertThat(here.value("/app/a")).contains("2");
+        assertThat(here.value("/app/b")).contains("1");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void keepsConcurrentChange(ApiVersion api) throws Exception {
+        here.use(api);
+        here.put("/app/a", "1");
+        Differences differences = ofFile("x.env", "a=2\n", "/app", Scope.THERE);
+        here.put("/app/a", "theirs");
+        assertThat(run(differences.taking(Set.of(Key.of("/app/a")))).failures())
+                .singleElement()
+                .isInstanceOf(TaskFailure.Changed.class);
+        assertThat(here.value("/app/a")).contains("theirs");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void comparesDirectoryWithRootOfAnotherCluster(ApiVersion api) throws Exception {
+        here.use(api);
+        KitKeys there = new KitKeys(kit, ApiVersion.V3);
+        there.put("/a/b", "1");
+        here.put("/copy/a/b", "2");
+        here.put("/copy/c", "3");
+        Differences result = planner()
+                .compareDirectory(
+                        there, Transfer.Kind.TAKE_OVER, new Transfer.Route(Key.ROOT, Key.of("/copy")), Scope.BOTH);
+        assertThat(kinds(result)).isEqualTo(Map.of("/copy/a/b", Kind.CHANGED, "/copy/c", Kind.ONLY_HERE));
+    }
+
+    @Test
+    void skipsNamesThatV2WouldNormalize() throws Exception {
+        here.use(ApiVersion.V2);
+        String text = "{\"a//b\":\"1\",\"../c\":\"2\",\"d\":\"3\",\"d/e\":\"4\"}";
+        Differences differences = ofFile("a.json", text, "/app", Scope.THERE);
+        assertThat(kinds(differences))
+                .isEqualTo(Map.of(
+                        "/app/d/e",
+                        Kind.NEW,
+                        "/app/a//b",
+                        Kind.BLOCKED,
+                        "/app/../c",
+                        Kind.BLOCKED,
+                        "/app/d",
+                        Kind.BLOCKED));
+        assertThat(run(differences.taking(differences.list().stream()
+                                .map(KeyDifference::key)
+                                .collect(Collectors.toSet())))
+                        .isAllDone())
+                .isTrue();
+        assertThat(here.paths()).containsExactly("/app", "/app/d", "/app/d/e");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void doesNotOfferToDeleteKeysThatAFileOmits(ApiVersion api) throws Exception {
+        here.use(api);
+        here.put("/app/list", "[1]");
+        here.put("/app/mine", "x");
+        assertThat(kinds(ofFile("a.json", "{\"list\":[1],\"k\":1}", "/app", Scope.BOTH)))
+                .isEqualTo(Map.of("/app/k", Kind.NEW, "/app/list", Kind.BLOCKED, "/app/mine", Kind.ONLY_HERE));
+
+        String limited = "{\"kvs\":[{\"key\":\"%s\"}],\"more\":true,\"count\":3}"
+                .formatted(Bytes.of("/app/a").base64());
+        assertThat(kinds(ofFile("b.json", limited, "/app", Scope.BOTH))).doesNotContainValue(Kind.ONLY_HERE);
+    }
+
+    @Test
+    void v3KeyMayAlsoBeDirectory() throws Exception {
+        Path file = Files.writeString(home.resolve("a.json"), "{\"d\":\"3\",\"d/e\":\"4\"}");
+        Differences result = planner().compareFile(file, naming(), "", Scope.THERE);
+        List<KeyNode> wanted =
+                result.list().stream().map(one -> one.wanted().orElseThrow()).toList();
+        assertThat(wanted)
+                .filteredOn(node -> !node.isDirectory())
+                .extracting(node -> node.key().bytes() + "=" + node.value().orElseThrow())
+                .containsExactlyInAnyOrder("d=3", "d/e=4");
+    }
+}

@@ -1,0 +1,341 @@
+package io.e3fx.keyspace.plan;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.e3fx.app.fx.Texts;
+import io.e3fx.app.session.KitKeys;
+import io.e3fx.keyspace.destination.FlatDestination;
+import io.e3fx.keyspace.destination.PlanItem;
+import io.e3fx.keyspace.destination.PlanItem.Place;
+import io.e3fx.keyspace.plan.Transfer.Kind;
+import io.e3fx.keyspace.task.Job;
+import io.e3fx.keyspace.task.TaskFailure;
+import io.e3fx.keyspace.task.TaskReport;
+import io.e3fx.launcher.client.ApiVersion;
+import io.e3fx.launcher.client.Bytes;
+import io.e3fx.launcher.client.Guard;
+import io.e3fx.launcher.client.Key;
+import io.e3fx.launcher.client.Subtree;
+import io.e3fx.launcher.client.TooLargeException;
+import io.e3fx.launcher.client.Ttl;
+import io.e3fx.launcher.client.Write;
+import io.e3fx.launcher.client.v2.DirectoryWrite;
+import io.e3fx.testkit.SentRequest;
+import io.e3fx.testkit.TestKit;
+import java.time.Duration;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.IntPredicate;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Planning and running copies and moves. */
+class PlanRunTest {
+
+    @AutoClose
+    private final TestKit kit = new TestKit();
+
+    private final KitKeys keys = new KitKeys(kit, ApiVersion.V3);
+    private OperationLimits limits = new OperationLimits(new Subtree.Bounds(10, 100), 1, 5, 100);
+
+    @Test
+    void movesDirectoryWithContents() throws Exception {
+        keys.use(ApiVersion.V2);
+        keys.put("/a/x/k", "1");
+        keys.put("/a/l", "2");
+        TaskReport report = move("/a", "/b", OnExisting.STOP);
+        assertThat(report.isAllDone()).isTrue();
+        assertThat(report.doneCount()).isEqualTo(8);
+        assertThat(report.applied().done(Texts.load())).isEqualTo("Moved 2 keys");
+        assertThat(keys.paths()).containsExactly("/b", "/b/l", "/b/x", "/b/x/k");
+        assertThat(keys.value("/b/x/k")).contains("1");
+    }
+
+    @Test
+    void createsEverythingBeforeDeleting() throws Exception {
+        keys.use(ApiVersion.V2);
+        keys.put("/a/k", "1");
+        keys.put("/a/l", "2");
+        move("/a", "/b", OnExisting.STOP);
+        List<Write> writes = keys.takeWrites();
+        assertThat(writes.subList(0, 3))
+                .allMatch(write -> (write instanceof Write.Put && write.guard().equals(Guard.ABSENT))
+                        || write instanceof DirectoryWrite.Create);
+        assertThat(writes.subList(3, 6))
+                .allMatch(write ->
+                        (write instanceof Write.Delete && write.isGuarded()) || write instanceof DirectoryWrite.Delete);
+    }
+
+    @Test
+    void keepsHiddenKeysAndTheirDirectory() throws Exception {
+        keys.use(ApiVersion.V2);
+        keys.put("/a/k", "1");
+        keys.put("/a/_hidden", "2");
+        TaskReport report = move("/a", "/b", OnExisting.STOP);
+        assertThat(report.failures()).containsExactly(new TaskFailure.HiddenRemain(Key.of("/a")));
+        assertThat(keys.paths()).containsExactly("/a", "/b", "/b/k");
+        assertThat(keys.value("/a/_hidden")).contains("2");
+        assertThat(keys.value("/b/_hidden")).isEmpty();
+    }
+
+    @Test
+    void keepsSourceThatChangedAfterCopy() throws Exception {
+        keys.use(ApiVersion.V2);
+        keys.put("/a/k", "1");
+        keys.traffic().beforeNext(SentRequest.named("DELETE"), () -> keys.put("/a/k", "theirs"));
+        TaskReport report = move("/a", "/b", OnExisting.STOP);
+        assertThat(report.failures())
+                .singleElement()
+                .isInstanceOfSatisfying(
+                        TaskFailure.Changed.class,
+                        changed -> assertThat(changed.key()).isEqualTo(Key.of("/a/k")));
+        assertThat(keys.value("/a/k")).contains("theirs");
+        assertThat(keys.value("/b/k")).contains("1");
+    }
+
+    @Test
+    void planReportsExistingTargets() throws Exception {
+        keys.use(ApiVersion.V2);
+        keys.put("/a/k", "1");
+        keys.put("/a/d/x", "2");
+        keys.put("/b/k", "old");
+        keys.put("/b/d", "a key where a directory shall be");
+        Plan plan = plan(Transfer.to(Kind.COPY, Key.of("/a"), Key.of("/b")));
+        assertThat(plan.items())
+                .extracting(item -> item.target() + " " + item.place())
+                .containsExactlyInAnyOrder("/b MERGED", "/b/k TAKEN", "/b/d BLOCKED", "/b/d/x BLOCKED");
+        assertThat(run(plan, OnExisting.SKIP, _ -> false).failures())
+                .containsExactlyInAnyOrder(
+                        new TaskFailure.Exists(Key.of("/b/k")),
+                        new TaskFailure.Blocked(Key.of("/b/d/x"), TaskFailure.Blocked.Reason.KEY, Key.of("/b/d")));
+        assertThat(plan.keyCount()).isEqualTo(2);
+        assertThat(plan.valueBytes()).isEqualTo(2);
+    }
+
+    @Test
+    void ancestorKeyBlocksTarget() throws Exception {
+        keys.use(ApiVersion.V2);
+        keys.put("/x/k", "1");
+        keys.put("/a", "a key");
+        Plan plan = plan(Transfer.to(Kind.COPY, Key.of("/x"), Key.of("/a/b/c")));
+        assertThat(plan.items())
+                .allSatisfy(item -> assertThat(item.obstacle().map(TaskFailure.Blocked::cause))
+                        .contains(Key.of("/a")));
+        assertThat(plan.count(PlanItem.Place.BLOCKED)).isEqualTo(2);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void skipsOverwritesOrStopsAtExistingKey(ApiVersion api) throws Exception {
+        keys.use(api);
+        keys.put("/a/k", "1");
+        keys.put("/a/l", "2");
+        keys.put("/b/k", "old");
+        Plan plan = plan(Transfer.to(Kind.COPY, Key.of("/a"), Key.of("/b")));
+        assertThat(Stream.of(OnExisting.SKIP, OnExisting.OVERWRITE, OnExisting.STOP)
+                        .map(choice -> plan.with(choice).tally().planned(Texts.load())))
+                .containsExactly("Create 1 key", "Create 1 key, update 1 key", "No changes");
+        TaskReport stopped = run(plan, OnExisting.STOP, _ -> false);
+        assertThat(stopped.end()).isEqualTo(TaskReport.End.STOPPED);
+        assertThat(keys.paths()).doesNotContain("/b/l");
+        TaskReport skipped = run(plan, OnExisting.SKIP, _ -> false);
+        assertThat(skipped.failures()).containsExactly(new TaskFailure.Exists(Key.of("/b/k")));
+        assertThat(keys.value("/b/k")).contains("old");
+        assertThat(keys.value("/b/l")).contains("2");
+        run(plan, OnExisting.OVERWRITE, _ -> false);
+        assertThat(keys.value("/b/k")).contains("1");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void namesTheKeysThatAMoveOverwrites(ApiVersion api) throws Exception {
+        keys.use(api);
+        keys.put("/a/k", "1");
+        keys.put("/a/l", "2");
+        keys.put("/b/k", "old");
+        Plan plan = plan(Transfer.to(Kind.MOVE, Key.of("/a"), Key.of("/b")));
+        assertThat(plan.with(OnExisting.OVERWRITE).tally().planned(Texts.load()))
+                .isEqualTo("Move 2 keys, overwriting 1 existing key");
+        assertThat(run(plan, OnExisting.OVERWRITE, _ -> false).applied().done(Texts.load()))
+                .isEqualTo("Moved 2 keys, overwriting 1 existing key");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void neverOverwritesChangesAfterPlanning(ApiVersion api) throws Exception {
+        keys.use(api);
+        keys.put("/a/k", "1");
+        keys.put("/a/l", "2");
+        keys.put("/b/k", "old");
+        Plan plan = plan(Transfer.to(Kind.MOVE, Key.of("/a"), Key.of("/b")));
+        keys.put("/b/k", "newer");
+        keys.put("/b/l", "new");
+        TaskReport report = run(plan, OnExisting.OVERWRITE, _ -> false);
+        assertThat(report.failures()).hasSize(2);
+        assertThat(keys.value("/b/k")).contains("newer");
+        assertThat(keys.value("/b/l")).contains("new");
+        assertThat(keys.value("/a/k")).as("not copied, so not removed").contains("1");
+    }
+
+    @Test
+    void cancellingDuringCopyDeletesNothing() throws Exception {
+        keys.use(ApiVersion.V2);
+        keys.put("/a/k", "1");
+        keys.put("/a/l", "2");
+        TaskReport report =
+                run(plan(Transfer.to(Kind.MOVE, Key.of("/a"), Key.of("/b"))), OnExisting.STOP, done -> done >= 2);
+        assertThat(report.end()).isEqualTo(TaskReport.End.CANCELLED);
+        assertThat(report.doneCount()).isEqualTo(2);
+        assertThat(report.applied().done(Texts.load())).isEqualTo("Created 1 key");
+        assertThat(keys.paths()).containsExactly("/a", "/a/k", "/a/l", "/b", "/b/k");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void stopsWithoutDeletingWhenUnreachable(ApiVersion api) throws Exception {
+        keys.use(api);
+        keys.put("/a/k", "1");
+        Plan plan = plan(Transfer.to(Kind.MOVE, Key.of("/a"), Key.of("/b")));
+        keys.member().kill();
+        TaskReport report = run(plan, OnExisting.STOP, _ -> false);
+        keys.member().start();
+        assertThat(report.end()).isEqualTo(TaskReport.End.STOPPED);
+        assertThat(keys.paths()).containsExactly("/a", "/a/k");
+    }
+
+    @Test
+    void copiesRemainingTtl() throws Exception {
+        keys.use(ApiVersion.V2);
+        keys.write(Write.create(Key.of("/a"), Bytes.of("1"), new Ttl.Seconds(60)));
+        Plan plan = plan(Transfer.to(Kind.MOVE, Key.of("/a"), Key.of("/b")));
+        kit.clock().advance(Duration.ofSeconds(10));
+        keys.takeWrites();
+        run(plan, OnExisting.STOP, _ -> false);
+        assertThat(keys.takeWrites().getFirst())
+                .isEqualTo(Write.create(Key.of("/b"), Bytes.of("1"), new Ttl.Seconds(50)));
+    }
+
+    @Test
+    void doesNotRecreateExpiredKey() throws Exception {
+        keys.use(ApiVersion.V2);
+        keys.write(Write.create(Key.of("/a"), Bytes.of("1"), new Ttl.Seconds(60)));
+        Plan plan = plan(Transfer.to(Kind.MOVE, Key.of("/a"), Key.of("/b")));
+        kit.clock().advance(Duration.ofSeconds(60));
+        assertThat(run(plan, OnExisting.STOP, _ -> false).failures())
+                .containsExactly(new TaskFailure.RanOut(Key.of("/a")));
+        assertThat(keys.paths()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void planRespectsLimits(ApiVersion api) throws Exception {
+        keys.use(api);
+        keys.putMany(9, i -> "/a/" + i, "");
+        assertThat(plan(Transfer.to(Kind.COPY, Key.of("/a"), Key.of("/b"))).items())
+                .hasSize(10);
+        keys.put("/c", "");
+        Transfer both = Transfer.into(Kind.COPY, List.of(Key.of("/a"), Key.of("/c")), Key.of("/t"), '/');
+        assertThatThrownBy(() -> plan(both)).isInstanceOf(TooLargeException.class);
+        keys.put("/a/9", "");
+        assertThatThrownBy(() -> plan(Transfer.to(Kind.COPY, Key.of("/a"), Key.of("/b"))))
+                .isInstanceOfSatisfying(
+                        TooLargeException.class,
+                        tooLarge -> assertThat(tooLarge.count()).isEqualTo(11));
+        keys.put("/d", "x".repeat(101));
+        assertThatThrownBy(() -> plan(Transfer.to(Kind.COPY, Key.of("/d"), Key.of("/e"))))
+                .isInstanceOf(TooLargeException.class);
+    }
+
+    @Test
+    void listsValuesWithLostBytes() throws Exception {
+        keys.use(ApiVersion.V2);
+        keys.put("/a/k", "x\uFFFD");
+        keys.put("/a/l", "x");
+        Plan plan = plan(Transfer.to(Kind.COPY, Key.of("/a"), Key.of("/b")));
+        assertThat(plan.damaged()).containsExactly(Key.of("/a/k"));
+        assertThat(plan.isPlain()).isFalse();
+        assertThat(plan.count(Place.FREE)).isEqualTo(3);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void deletesOnlyUnchangedKeys(ApiVersion api) throws Exception {
+        keys.use(api);
+        var first = keys.put("/a", "1").node();
+        var second = keys.put("/b", "1").node();
+        keys.put("/d/x", "1");
+        var directory = keys.node("/d").orElseThrow();
+        keys.put("/b", "theirs");
+        TaskReport report = kit.clock()
+                .call(() -> new PlanRun(
+                                keys,
+                                Plan.deleting(List.of(first, second, directory), OptionalLong.empty()),
+                                limits,
+                                kit.clock())
+                        .run(new Watcher(_ -> false)));
+        assertThat(report.doneCount()).isEqualTo(2);
+        assertThat(report.failures()).singleElement().isInstanceOf(TaskFailure.Changed.class);
+        assertThat(keys.paths()).containsExactly("/b");
+    }
+
+    @Test
+    void reportsTheTtlOfAV2DirectoryThatIsCopiedToV3() throws Exception {
+        KitKeys source = new KitKeys(kit, ApiVersion.V2);
+        source.write(new DirectoryWrite.Create(Key.of("/a"), new Ttl.Seconds(60)));
+        source.put("/a/k", "1");
+        Plan plan = new Planner(keys, limits, kit.clock())
+                .plan(source, Transfer.to(Kind.TAKE_OVER, Key.of("/a"), Key.of("/b")), _ -> {});
+
+        assertThat(run(plan, OnExisting.SKIP, _ -> false).failures())
+                .containsExactly(FlatDestination.ttlUnsupported(Key.of("/b")));
+        assertThat(keys.value("/b/k")).contains("1");
+    }
+
+    @Test
+    void movesIntoAV2DirectoryThatWasCreatedAfterPlanning() throws Exception {
+        keys.use(ApiVersion.V2);
+        keys.put("/a/k", "1");
+        Plan plan = plan(Transfer.to(Kind.MOVE, Key.of("/a"), Key.of("/b")));
+        keys.mkdir("/b");
+
+        assertThat(run(plan, OnExisting.STOP, _ -> false).isAllDone()).isTrue();
+        assertThat(keys.paths()).containsExactly("/b", "/b/k");
+    }
+
+    private TaskReport move(String source, String target, OnExisting onExisting) throws Exception {
+        keys.takeWrites();
+        return run(plan(Transfer.to(Kind.MOVE, Key.of(source), Key.of(target))), onExisting, _ -> false);
+    }
+
+    private TaskReport run(Plan plan, OnExisting onExisting, IntPredicate isCancelledAfter) {
+        return kit.clock()
+                .call(() -> new PlanRun(keys, plan.with(onExisting), limits, kit.clock())
+                        .run(new Watcher(isCancelledAfter)));
+    }
+
+    private Plan plan(Transfer transfer) throws Exception {
+        return new Planner(keys, limits, kit.clock()).plan(transfer);
+    }
+
+    private record Watcher(IntPredicate isCancelledAfter, AtomicInteger done) implements Job.Monitor {
+
+        Watcher(IntPredicate isCancelledAfter) {
+            this(isCancelledAfter, new AtomicInteger());
+        }
+
+        @Override
+        public boolean isCancelled() {
+            return isCancelledAfter.test(done.get());
+        }
+
+        @Override
+        public void progress(int doneCount, int totalCount) {
+            done.set(doneCount);
+        }
+    }
+}

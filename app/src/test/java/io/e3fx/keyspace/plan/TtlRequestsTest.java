@@ -1,0 +1,48 @@
+package io.e3fx.keyspace.plan;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.e3fx.app.session.KitKeys;
+import io.e3fx.launcher.client.ApiVersion;
+import io.e3fx.launcher.client.Bytes;
+import io.e3fx.launcher.client.Key;
+import io.e3fx.launcher.client.Ttl;
+import io.e3fx.testkit.TestKit;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+class TtlRequestsTest {
+
+    @AutoClose
+    private final TestKit kit = new TestKit();
+
+    private final KitKeys keys = new KitKeys(kit, ApiVersion.V3);
+
+    @Test
+    void aLargeSelectionIsNotReadInFullBeforeADialogOpens() throws Exception {
+        List<String> paths = IntStream.range(0, 1000).mapToObj(i -> "/" + i).toList();
+        keys.putMany(paths.size(), paths::get, "v");
+        assertThat(probe(paths).isPossible()).as("an unread key may expire").isTrue();
+        assertThat(keys.takeReads()).hasSize(TtlRequests.MAX_PROBED_PATHS);
+        assertThat(probe(paths.subList(0, TtlRequests.MAX_PROBED_PATHS)).isPossible())
+                .isFalse();
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void theFirstExpiringKeyIsNamed(ApiVersion api) throws Exception {
+        keys.use(api);
+        keys.put("/a", "v");
+        keys.create(Key.of("/b"), Bytes.of("v"), new Ttl.Seconds(60));
+        assertThat(probe(List.of("/a", "/b"))).isEqualTo(new TtlRequests.Expiring(keys.node("/b"), false));
+        assertThat(probe(List.of("/b", "/a"))).isEqualTo(new TtlRequests.Expiring(keys.node("/b"), true));
+    }
+
+    private TtlRequests.Expiring probe(List<String> paths) throws Exception {
+        return TtlRequests.firstExpiring(keys, paths.stream().map(Key::of).toList());
+    }
+}

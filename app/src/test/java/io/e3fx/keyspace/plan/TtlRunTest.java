@@ -1,0 +1,144 @@
+package io.e3fx.keyspace.plan;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.e3fx.app.session.KitKeys;
+import io.e3fx.keyspace.destination.FlatDestination;
+import io.e3fx.keyspace.plan.TtlRun.Change;
+import io.e3fx.keyspace.plan.TtlRun.Notice;
+import io.e3fx.keyspace.task.Job;
+import io.e3fx.keyspace.task.TaskFailure;
+import io.e3fx.keyspace.task.TaskReport;
+import io.e3fx.launcher.client.ApiVersion;
+import io.e3fx.launcher.client.Bytes;
+import io.e3fx.launcher.client.Guard;
+import io.e3fx.launcher.client.Key;
+import io.e3fx.launcher.client.KeyNode;
+import io.e3fx.launcher.client.Ttl;
+import io.e3fx.launcher.client.Write;
+import io.e3fx.launcher.client.v2.DirectoryWrite;
+import io.e3fx.testkit.SentRequest;
+import io.e3fx.testkit.TestKit;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+class TtlRunTest {
+
+    private static final Duration HOUR = Duration.ofHours(1);
+
+    @AutoClose
+    private final TestKit kit = new TestKit();
+
+    private final KitKeys keys = new KitKeys(kit, ApiVersion.V2);
+
+    @Test
+    void guardsKeysButNotDirectories() {
+        long index = keys.put("/a", "1").node().modRevision();
+        keys.mkdir("/d");
+        TaskReport report = run(new Change.To(HOUR), Notice.TELL, "/a", "/d");
+        assertThat(report.isAllDone()).isTrue();
+        assertThat(keys.takeWrites())
+                .containsExactlyInAnyOrder(
+                        new Write.Put(Key.of("/a"), Bytes.of("1"), Ttl.of(HOUR), Guard.modRevision(index)),
+                        new DirectoryWrite.Update(Key.of("/d"), Ttl.of(HOUR)));
+    }
+
+    @Test
+    void quietChangeSendsNoValue() {
+        long index = keys.put("/a", "1").node().modRevision();
+        run(new Change.To(HOUR), Notice.QUIET, "/a");
+        assertThat(keys.takeWrites())
+                .containsExactly(new Write.SetTtl(Key.of("/a"), (Ttl.Seconds) Ttl.of(HOUR), Guard.modRevision(index)));
+    }
+
+    @Test
+    void onlyExpiringKeysAreExtended() {
+        keys.write(Write.put(Key.of("/a"), Bytes.of("1"), Ttl.of(HOUR)));
+        keys.put("/b", "2");
+        keys.takeWrites();
+        kit.clock().advance(Duration.ofMinutes(50));
+        TaskReport report = run(new Change.Longer(HOUR), Notice.TELL, "/a", "/b");
+        assertThat(keys.takeWrites())
+                .extracting(write -> ((Write.Put) write).ttl())
+                .containsExactly(Ttl.of(HOUR.plusMinutes(10)));
+        assertThat(report.failures()).containsExactly(new TaskFailure.Permanent(Key.of("/b")));
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void removesTtl(ApiVersion api) {
+        keys.use(api);
+        keys.write(Write.put(Key.of("/a"), Bytes.of("1"), Ttl.of(HOUR)));
+        run(new Change.Forever(), Notice.QUIET, "/a");
+        assertThat(keys.node("/a").flatMap(KeyNode::expiration)).isEmpty();
+        assertThat(keys.value("/a")).contains("1");
+    }
+
+    @Test
+    void doesNotResendValueWithLostBytes() {
+        keys.put("/a", "\ufffd");
+        assertThat(run(new Change.To(HOUR), Notice.TELL, "/a").failures())
+                .containsExactly(new TaskFailure.LostBytes(Key.of("/a")));
+        assertThat(run(new Change.Forever(), Notice.QUIET, "/a").failures())
+                .containsExactly(new TaskFailure.LostBytes(Key.of("/a")));
+        assertThat(run(new Change.To(HOUR), Notice.QUIET, "/a").isAllDone()).isTrue();
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void reportsMissingKeyAndChangesOthers(ApiVersion api) {
+        keys.use(api);
+        keys.put("/a", "1");
+        TaskReport report = run(new Change.To(HOUR), Notice.TELL, "/gone", "/a");
+        assertThat(report.failures())
+                .containsExactly(new TaskFailure.Changed(Key.of("/gone"), Optional.empty(), Optional.empty()));
+        assertThat(report.doneCount()).isEqualTo(1);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void keepsConcurrentChange(ApiVersion api) {
+        keys.use(api);
+        keys.put("/a", "1");
+        keys.traffic().beforeEach(SentRequest::isWrite, _ -> keys.put("/a", "theirs"));
+        TaskReport report = run(new Change.To(HOUR), Notice.TELL, "/a");
+        assertThat(report.failures()).hasOnlyElementsOfType(TaskFailure.Changed.class);
+        assertThat(keys.value("/a")).contains("theirs");
+    }
+
+    @Test
+    void rejectsATtlOnAV3Prefix() {
+        keys.use(ApiVersion.V3);
+        keys.put("/d/k", "1");
+
+        assertThat(run(new Change.To(HOUR), Notice.TELL, "/d").failures())
+                .containsExactly(FlatDestination.ttlUnsupported(Key.of("/d")));
+    }
+
+    private TaskReport run(Change change, Notice notice, String... paths) {
+        return kit.clock()
+                .call(() -> new TtlRun(
+                                keys,
+                                Stream.of(paths).map(Key::of).toList(),
+                                change,
+                                notice,
+                                OperationLimits.defaults(),
+                                kit.clock())
+                        .run(new Quiet()));
+    }
+
+    private static final class Quiet implements Job.Monitor {
+        @Override
+        public boolean isCancelled() {
+            return false;
+        }
+
+        @Override
+        public void progress(int doneCount, int totalCount) {}
+    }
+}

@@ -1,0 +1,24 @@
+package io.e3fx.keyspace.undo;
+
+import io.e3fx.keyspace.task.Job;
+import io.e3fx.launcher.client.KeyAccess;
+import io.e3fx.launcher.client.Scheduler;
+
+/** Journals and undoes writes as the app does, for tests in other packages. */
+public final class JournalDriver {
+
+    public static final Class<? extends Job> UNDO_JOB = UndoRun.class;
+
+    private JournalDriver() {}
+
+    public static JournaledKeys journaled(KeyAccess keys, Scheduler clock) {
+        JournalLimits limits = JournalLimits.defaults();
+        return new JournaledKeys(keys, new JournalKeeper(limits, () -> {}), limits, clock, _ -> {}, new OwnWrites());
+    }
+
+    public static Job undo(JournaledKeys keys) {
+        JournalEntry entry = keys.keeper().journal().nextUndo().orElseThrow();
+        return monitor ->
+                new UndoRun(keys.persistent(monitor::isCancelled), entry, Journal.Direction.UNDO).run(monitor);
+    }
+}

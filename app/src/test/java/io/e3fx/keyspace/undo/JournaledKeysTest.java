@@ -1,0 +1,494 @@
+package io.e3fx.keyspace.undo;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.e3fx.app.session.KitKeys;
+import io.e3fx.keyspace.task.Job;
+import io.e3fx.keyspace.task.KeyTally;
+import io.e3fx.keyspace.task.TaskFailure;
+import io.e3fx.keyspace.task.TaskLabel;
+import io.e3fx.keyspace.task.TaskReport;
+import io.e3fx.keyspace.task.UndoRefusal;
+import io.e3fx.keyspace.undo.Journal.Direction;
+import io.e3fx.launcher.client.ApiVersion;
+import io.e3fx.launcher.client.Bytes;
+import io.e3fx.launcher.client.ClientException;
+import io.e3fx.launcher.client.Endpoint;
+import io.e3fx.launcher.client.EtcdException;
+import io.e3fx.launcher.client.Event;
+import io.e3fx.launcher.client.Guard;
+import io.e3fx.launcher.client.Key;
+import io.e3fx.launcher.client.KeyAccess;
+import io.e3fx.launcher.client.KeyNode;
+import io.e3fx.launcher.client.Mutation;
+import io.e3fx.launcher.client.Subtree;
+import io.e3fx.launcher.client.Ttl;
+import io.e3fx.launcher.client.Write;
+import io.e3fx.launcher.client.WriteOutcome;
+import io.e3fx.launcher.client.http.RawReply;
+import io.e3fx.launcher.client.http.RawRequest;
+import io.e3fx.launcher.client.v2.DirectoryWrite;
+import io.e3fx.testkit.SentRequest;
+import io.e3fx.testkit.TestKit;
+import io.e3fx.testkit.VirtualScheduler;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Executors;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Journal recording, and the guards of undo and redo. */
+class JournaledKeysTest {
+
+    private static final JournalLimits LIMITS = new JournalLimits(3, 100, new Subtree.Bounds(4, 50));
+
+    @AutoClose
+    private final TestKit kit = new TestKit();
+
+    private final KitKeys cluster = new KitKeys(kit, ApiVersion.V3);
+    private final List<Event> silentEvents = new ArrayList<>();
+    private final JournalKeeper keeper = new JournalKeeper(LIMITS, () -> {});
+    private final OwnWrites own = new OwnWrites(3);
+    private final VirtualScheduler clock = kit.clock();
+    private final JournaledKeys keys = new JournaledKeys(cluster, keeper, LIMITS, clock, silentEvents::add, own);
+
+    @ParameterizedTest
+    @EnumSource
+    void undoesAndRedoesSave(ApiVersion api) {
+        cluster.use(api);
+        long read = cluster.put("/k", "1").node().modRevision();
+        keys.save(Key.of("/k"), Bytes.of("2"), Ttl.NONE, read);
+        assertThat(undo().isAllDone()).isTrue();
+        assertThat(cluster.value("/k")).contains("1");
+        assertThat(redo().isAllDone()).isTrue();
+        assertThat(cluster.value("/k")).contains("2");
+        assertThat(undo().isAllDone()).isTrue();
+        assertThat(cluster.value("/k")).contains("1");
+    }
+
+    @Test
+    void undoesRawRequest() throws Exception {
+        cluster.use(ApiVersion.V2);
+        cluster.put("/k", "1");
+        RawRequest put = RawRequest.ofKey("PUT", "/k").form("value", "2");
+        send(put, 200, cluster.cluster().http("PUT", "/v2/keys/k", "value=2"));
+        assertThat(cluster.value("/k")).contains("2");
+        assertThat(undo().isAllDone()).isTrue();
+        assertThat(cluster.value("/k")).contains("1");
+    }
+
+    @Test
+    void recordsUnknownRawWriteButNotReadsOrErrors() throws Exception {
+        cluster.use(ApiVersion.V2);
+        send(RawRequest.ofKey("GET", "/k"), 200, "{}");
+        RawRequest delete = RawRequest.ofKey("DELETE", "/k");
+        send(delete, 404, "{\"errorCode\":100,\"message\":\"Key not found\"}");
+        assertThat(keeper.journal().entries()).isEmpty();
+        EtcdException lost = new ClientException(EtcdException.Reason.OUTCOME_UNKNOWN, "cut");
+        assertThatThrownBy(() -> keys.<RawReply>run(
+                        delete,
+                        () -> {
+                            throw lost;
+                        },
+                        reply -> reply))
+                .isSameAs(lost);
+        assertThat(keeper.journal().entries())
+                .singleElement()
+                .satisfies(entry ->
+                        assertThat(entry.items().getFirst().change().kind()).isEqualTo(Change.Kind.UNANSWERED));
+    }
+
+    @Test
+    void cannotUndoRawRecursiveDelete() throws Exception {
+        cluster.use(ApiVersion.V2);
+        RawRequest delete = RawRequest.ofKey("DELETE", "/d").query("recursive", "true");
+        send(
+                delete,
+                200,
+                "{\"action\":\"delete\",\"node\":{\"key\":\"/d\",\"dir\":true,\"modifiedIndex\":9,\"createdIndex\":3},"
+                        + "\"prevNode\":{\"key\":\"/d\",\"dir\":true,\"modifiedIndex\":3,\"createdIndex\":3}}");
+        assertThat(undo().failures()).containsExactly(new TaskFailure.Impossible(Key.of("/d"), UndoRefusal.UNREAD));
+        assertThat(cluster.paths()).isEmpty();
+    }
+
+    private void send(RawRequest request, int status, String body) throws Exception {
+        keys.run(
+                request,
+                () -> new RawReply(Endpoint.parse("http://127.0.0.1:1"), status, Map.of(), body),
+                reply -> reply);
+    }
+
+    @Test
+    void recognizesOwnWritesByKeyAndIndex() {
+        cluster.use(ApiVersion.V2);
+        keys.create(Key.of("/d/k"), Bytes.of("1"), Ttl.NONE);
+        long created = index("/d/k");
+        keys.save(Key.of("/d/k"), Bytes.of("2"), Ttl.NONE, created);
+        long saved = index("/d/k");
+        undo();
+        assertThat(own.activity(Key.of("/d/k"), created)).contains(TaskLabel.Activity.WRITE);
+        assertThat(own.activity(Key.of("/d/k"), saved)).contains(TaskLabel.Activity.WRITE);
+        assertThat(own.activity(Key.of("/d/k"), index("/d/k"))).contains(TaskLabel.Activity.UNDO);
+        assertThat(own.activity(Key.of("/other"), saved)).as("another key").isEmpty();
+        long theirs = cluster.put("/d/k", "3").node().modRevision();
+        assertThat(own.activity(Key.of("/d/k"), theirs)).as("someone else's").isEmpty();
+    }
+
+    @Test
+    void rawDirectoryDeleteIsOwnForAllKeysBelow() throws Exception {
+        cluster.use(ApiVersion.V2);
+        send(
+                RawRequest.ofKey("DELETE", "/d").query("recursive", "true"),
+                200,
+                "{\"action\":\"delete\",\"node\":{\"key\":\"/d\",\"dir\":true,\"modifiedIndex\":9,\"createdIndex\":3}}");
+        assertThat(own.activity(Key.of("/d/k"), 9)).contains(TaskLabel.Activity.REQUEST);
+        assertThat(own.activity(Key.of("/dk"), 9)).isEmpty();
+    }
+
+    @Test
+    void rawV3RequestIsOwnOnlyIfItWrote() throws Exception {
+        String nothing = "{\"header\":{\"revision\":\"7\"},\"succeeded\":true}";
+        String one = "{\"header\":{\"revision\":\"8\"},\"responses\":[{\"response_put\":{}}]}";
+        for (String answer : List.of(nothing, one)) {
+            RawRequest transaction = RawRequest.parse("POST", "/v3/kv/txn", Optional.of("{\"compare\":[]}"));
+            send(transaction, 200, answer);
+        }
+        assertThat(own.activity(Key.of("/k"), 7)).as("someone else's").isEmpty();
+        assertThat(own.activity(Key.of("/k"), 8)).contains(TaskLabel.Activity.REQUEST);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void forgetsOldestOwnWrites(ApiVersion api) {
+        cluster.use(api);
+        List<Long> indexes = new ArrayList<>();
+        for (int i = 0; i < 4; i++) {
+            keys.create(Key.of("/k" + i), Bytes.of("1"), Ttl.NONE);
+            indexes.add(index("/k" + i));
+        }
+        assertThat(own.activity(Key.of("/k0"), indexes.get(0))).isEmpty();
+        assertThat(own.activity(Key.of("/k1"), indexes.get(1))).contains(TaskLabel.Activity.WRITE);
+        assertThat(own.activity(Key.of("/k3"), indexes.get(3))).contains(TaskLabel.Activity.WRITE);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void undoesChangesOfOneKeyInOrder(ApiVersion api) {
+        cluster.use(api);
+        keys.create(Key.of("/k"), Bytes.of("1"), Ttl.NONE);
+        keys.save(Key.of("/k"), Bytes.of("2"), Ttl.NONE, index("/k"));
+        keys.write(new Write.Delete(Key.of("/k"), Guard.modRevision(index("/k"))));
+        undo();
+        assertThat(cluster.value("/k")).contains("2");
+        undo();
+        assertThat(cluster.value("/k")).contains("1");
+        undo();
+        assertThat(cluster.value("/k")).isEmpty();
+        assertThat(keeper.journal().nextUndo()).isEmpty();
+        redo();
+        redo();
+        assertThat(cluster.value("/k")).contains("2");
+        redo();
+        assertThat(cluster.value("/k")).isEmpty();
+        assertThat(keeper.journal().nextRedo()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void undoReportsConcurrentChangeWithBothValues(ApiVersion api) {
+        cluster.use(api);
+        long read = cluster.put("/k", "1").node().modRevision();
+        keys.save(Key.of("/k"), Bytes.of("2"), Ttl.NONE, read);
+        cluster.put("/k", "theirs");
+        TaskReport report = undo();
+        assertThat(report.doneCount()).isZero();
+        assertThat(report.failures()).singleElement().isInstanceOfSatisfying(TaskFailure.Changed.class, changed -> {
+            assertThat(changed.wanted().flatMap(KeyNode::value)).contains(Bytes.of("1"));
+            assertThat(changed.now().flatMap(KeyNode::value)).contains(Bytes.of("theirs"));
+        });
+        assertThat(cluster.value("/k")).contains("theirs");
+        assertThat(keeper.journal().nextUndo())
+                .as("the next undo takes another")
+                .isEmpty();
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void undoOfDeleteKeepsRecreatedKey(ApiVersion api) {
+        cluster.use(api);
+        long read = cluster.put("/k", "1").node().modRevision();
+        keys.write(new Write.Delete(Key.of("/k"), Guard.modRevision(read)));
+        cluster.put("/k", "theirs");
+        assertThat(undo().failures()).singleElement().isInstanceOf(TaskFailure.Changed.class);
+        assertThat(cluster.value("/k")).contains("theirs");
+    }
+
+    @Test
+    void restoresListedContentsOfDirectory() {
+        cluster.use(ApiVersion.V2);
+        cluster.put("/d/a/x", "1");
+        cluster.put("/d/b", "2");
+        cluster.put("/d/_hidden", "3");
+        keys.write(new Write.DeletePrefix(Key.of("/d")));
+        assertThat(cluster.paths()).isEmpty();
+        assertThat(undo().isAllDone()).isTrue();
+        assertThat(cluster.paths()).containsExactly("/d", "/d/a", "/d/a/x", "/d/b");
+        assertThat(cluster.value("/d/_hidden")).isEmpty();
+        assertThat(redo().isAllDone()).isTrue();
+        assertThat(cluster.paths()).isEmpty();
+    }
+
+    @Test
+    void capturesEachDirectoryOfAMutation() {
+        cluster.use(ApiVersion.V2);
+        cluster.put("/a/k", "1");
+        cluster.put("/b/k", "2");
+        Mutation deletes = new Mutation(List.of(
+                Mutation.Group.of(new Write.DeletePrefix(Key.of("/a"))),
+                Mutation.Group.of(new Write.DeletePrefix(Key.of("/b")))));
+        clock.call(Executors.callable(() -> keys.apply(deletes, 2, () -> false, _ -> {})));
+        assertThat(cluster.paths()).isEmpty();
+
+        assertThat(undo().isAllDone()).isTrue();
+        assertThat(cluster.paths()).containsExactly("/a", "/a/k", "/b", "/b/k");
+    }
+
+    @Test
+    void redoOfDeleteKeepsDirectoryWithNewKey() {
+        cluster.use(ApiVersion.V2);
+        cluster.put("/d/a", "1");
+        keys.write(new Write.DeletePrefix(Key.of("/d")));
+        undo();
+        cluster.put("/d/new", "theirs");
+        TaskReport report = redo();
+        assertThat(report.failures()).containsExactly(new TaskFailure.HiddenRemain(Key.of("/d")));
+        assertThat(cluster.paths()).containsExactly("/d", "/d/new");
+    }
+
+    @Test
+    void cannotUndoDeleteBeyondCaptureLimit() {
+        cluster.use(ApiVersion.V2);
+        for (int i = 0; i < 4; i++) {
+            cluster.put("/d/" + i, "");
+        }
+        keys.write(new Write.DeletePrefix(Key.of("/d")));
+        assertThat(cluster.paths()).isEmpty();
+        assertThat(keys.isUndoable(keys.keeper().journal().entries().getLast().number()))
+                .isFalse();
+        assertThat(undo().failures()).containsExactly(new TaskFailure.Impossible(Key.of("/d"), UndoRefusal.TOO_LARGE));
+    }
+
+    @Test
+    void undoesGroupedChangesAsOneEntry() {
+        cluster.use(ApiVersion.V2);
+        cluster.put("/a/k", "1");
+        KeyAccess move = keys.together(new TaskLabel(TaskLabel.Activity.MOVE, "/a"));
+        move.create(Key.of("/b/k"), Bytes.of("1"), Ttl.NONE);
+        move.write(new Write.Delete(Key.of("/a/k"), Guard.modRevision(index("/a/k"))));
+        move.write(new DirectoryWrite.Delete(Key.of("/a")));
+        assertThat(keeper.journal().entries()).hasSize(1);
+        assertThat(undo().doneCount()).isEqualTo(3);
+        assertThat(cluster.paths()).containsExactly("/a", "/a/k", "/b");
+    }
+
+    @Test
+    void restoresRemainingTtl() {
+        cluster.use(ApiVersion.V2);
+        keys.create(Key.of("/k"), Bytes.of("1"), new Ttl.Seconds(60));
+        keys.save(Key.of("/k"), Bytes.of("1"), Ttl.NONE, index("/k"));
+        clock.advance(Duration.ofSeconds(20));
+        assertThat(undo().isAllDone()).isTrue();
+        assertThat(cluster.takeWrites().getLast())
+                .isInstanceOfSatisfying(
+                        Write.SetTtl.class, refresh -> assertThat(refresh.ttl()).isEqualTo(new Ttl.Seconds(40)));
+    }
+
+    @Test
+    void restoresValueWithoutChangingTtl() {
+        keys.create(Key.of("/k"), Bytes.of("1"), new Ttl.Seconds(60));
+        Ttl.Unchanged same = new Ttl.Unchanged(Optional.of(new Ttl.Seconds(60)));
+        keys.save(Key.of("/k"), Bytes.of("2"), same, index("/k"));
+        long lease = cluster.node("/k").orElseThrow().lease();
+        clock.advance(Duration.ofSeconds(45));
+        cluster.cluster().http("POST", "/v3/lease/keepalive", "{\"ID\":\"%d\"}".formatted(lease));
+        clock.advance(Duration.ofSeconds(45));
+        assertThat(undo().isAllDone()).as("somebody has renewed it").isTrue();
+        assertThat(cluster.takeWrites().getLast()).isInstanceOfSatisfying(Write.Put.class, put -> {
+            assertThat(put.guard()).isInstanceOf(Guard.Matches.class);
+            assertThat(put.ttl()).isInstanceOf(Ttl.Unchanged.class);
+        });
+        assertThat(cluster.node("/k").map(KeyNode::lease)).contains(lease);
+    }
+
+    @Test
+    void doesNotRestoreExpiredKey() {
+        cluster.use(ApiVersion.V2);
+        keys.create(Key.of("/k"), Bytes.of("1"), new Ttl.Seconds(60));
+        keys.write(new Write.Delete(Key.of("/k"), Guard.modRevision(index("/k"))));
+        clock.advance(Duration.ofSeconds(60));
+        assertThat(undo().failures()).containsExactly(new TaskFailure.Impossible(Key.of("/k"), UndoRefusal.EXPIRED));
+    }
+
+    @Test
+    void undoesDirectoryTtlOnlyIfUnchanged() {
+        cluster.use(ApiVersion.V2);
+        cluster.mkdir("/d");
+        keys.write(new DirectoryWrite.Update(Key.of("/d"), new Ttl.Seconds(60)));
+        keys.write(new DirectoryWrite.Update(Key.of("/d"), new Ttl.Seconds(90)));
+        clock.advance(Duration.ofSeconds(10));
+        assertThat(undo().isAllDone()).isTrue();
+        assertThat(undo().isAllDone()).isTrue();
+        assertThat(cluster.node("/d").flatMap(KeyNode::ttl)).isEmpty();
+        redo();
+        cluster.write(new DirectoryWrite.Update(Key.of("/d"), new Ttl.Seconds(5)));
+        assertThat(undo().failures()).singleElement().isInstanceOf(TaskFailure.Changed.class);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void recordsUnknownOutcomesButNotFailures(ApiVersion api) {
+        cluster.use(api);
+        long read = cluster.put("/k", "0").node().modRevision();
+        assertThat(keys.save(Key.of("/k"), Bytes.of("1"), Ttl.NONE, read + 1))
+                .isInstanceOf(WriteOutcome.Conflict.class);
+        cluster.member().kill();
+        assertThat(keys.save(Key.of("/k"), Bytes.of("1"), Ttl.NONE, read)).isInstanceOf(WriteOutcome.Rejected.class);
+        cluster.member().start();
+        assertThat(keeper.journal().entries()).isEmpty();
+
+        cluster.traffic().dropNextResponse(SentRequest::isWrite, cluster.member()::kill);
+        keys.save(Key.of("/k"), Bytes.of("1"), Ttl.NONE, read);
+        cluster.member().start();
+        assertThat(undo().failures())
+                .containsExactly(new TaskFailure.Impossible(Key.of("/k"), UndoRefusal.OUTCOME_UNKNOWN));
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void undoStopsWhileUnreachableAndCanBeResumed(ApiVersion api) {
+        cluster.use(api);
+        KeyAccess both = keys.together(new TaskLabel(TaskLabel.Activity.COPY, "/"));
+        both.create(Key.of("/a"), Bytes.of("1"), Ttl.NONE);
+        both.create(Key.of("/b"), Bytes.of("2"), Ttl.NONE);
+        cluster.member().kill();
+        TaskReport stopped = undo();
+        cluster.member().start();
+        assertThat(stopped.end()).isEqualTo(TaskReport.End.STOPPED);
+        assertThat(cluster.paths()).containsExactly("/a", "/b");
+        assertThat(undo().isAllDone()).isTrue();
+        assertThat(cluster.paths()).isEmpty();
+    }
+
+    @Test
+    void newChangeClearsRedo() {
+        keys.create(Key.of("/a"), Bytes.of("1"), Ttl.NONE);
+        undo();
+        assertThat(keeper.journal().nextRedo()).isPresent();
+        keys.create(Key.of("/b"), Bytes.of("1"), Ttl.NONE);
+        assertThat(keeper.journal().nextRedo()).isEmpty();
+    }
+
+    @Test
+    void evictsOldestEntriesAtLimits() {
+        for (String key : List.of("/1", "/2", "/3")) {
+            keys.create(Key.of(key), Bytes.of(""), Ttl.NONE);
+        }
+        assertThat(keeper.journal().entries()).hasSize(3);
+        keys.create(Key.of("/4"), Bytes.of(""), Ttl.NONE);
+        assertThat(keeper.journal().entries())
+                .extracting(entry -> entry.label().subject())
+                .containsExactly("/2", "/3", "/4");
+        keys.create(Key.of("/5"), Bytes.of("x".repeat(200)), Ttl.NONE);
+        assertThat(keeper.journal().entries())
+                .extracting(entry -> entry.label().subject())
+                .containsExactly("/5");
+    }
+
+    @Test
+    void listsValuesWithLostBytesBeforeUndo() {
+        cluster.use(ApiVersion.V2);
+        long read = cluster.put("/k", "a\uFFFDb").node().modRevision();
+        keys.save(Key.of("/k"), Bytes.of("2"), Ttl.NONE, read);
+        JournalEntry entry = keeper.journal().entries().getFirst();
+        assertThat(UndoRun.damaged(entry, Direction.UNDO)).containsExactly(Key.of("/k"));
+        assertThat(UndoRun.damaged(entry, Direction.REDO)).isEmpty();
+    }
+
+    @Test
+    void reportsRefreshesAndHiddenKeysThatWatchesOmit() {
+        cluster.use(ApiVersion.V2);
+        keys.create(Key.of("/k"), Bytes.of("1"), Ttl.NONE);
+        keys.create(Key.of("/_h/k"), Bytes.of("1"), Ttl.NONE);
+        keys.write(new Write.SetTtl(Key.of("/k"), new Ttl.Seconds(5), Guard.NONE));
+        undo();
+        assertThat(silentEvents).extracting(event -> event.node().key()).containsExactly(Key.of("/_h/k"), Key.of("/k"));
+    }
+
+    @Test
+    void cancelledUndoLeavesRemainingChanges() {
+        cluster.use(ApiVersion.V2);
+        KeyAccess both = keys.together(new TaskLabel(TaskLabel.Activity.COPY, "/"));
+        both.create(Key.of("/a"), Bytes.of("1"), Ttl.NONE);
+        both.create(Key.of("/b"), Bytes.of("2"), Ttl.NONE);
+        JournalEntry entry = keeper.journal().entries().getFirst();
+        TaskReport report = clock.call(() -> new UndoRun(keys, entry, Direction.UNDO).run(new Job.Monitor() {
+            @Override
+            public boolean isCancelled() {
+                return cluster.value("/b").isEmpty();
+            }
+
+            @Override
+            public void progress(int doneCount, int totalCount) {}
+        }));
+        assertThat(report)
+                .isEqualTo(new TaskReport(
+                        1, 2, KeyTally.of(KeyTally.Effect.DELETE, 1), List.of(), TaskReport.End.CANCELLED));
+        assertThat(cluster.paths()).containsExactly("/a");
+    }
+
+    @Test
+    void undoOfAMoveKeepsTheTargetIfTheResponseToTheDeleteWasLost() {
+        cluster.use(ApiVersion.V2);
+        cluster.put("/a", "1");
+        KeyAccess move = keys.together(new TaskLabel(TaskLabel.Activity.MOVE, "/a"));
+        cluster.traffic().dropNextResponse(SentRequest.named("DELETE"), cluster.member()::kill);
+        Mutation.Group group =
+                Mutation.Group.of(Write.create(Key.of("/b"), Bytes.of("1"), Ttl.NONE), Write.delete(Key.of("/a")));
+        clock.call(Executors.callable(() -> move.apply(new Mutation(List.of(group)), 1, () -> false, _ -> {})));
+        cluster.member().start();
+        assertThat(undo().failures()).contains(new TaskFailure.Impossible(Key.of("/b"), UndoRefusal.ONLY_COPY));
+        assertThat(cluster.paths()).containsExactly("/b");
+    }
+
+    private long index(String key) {
+        return cluster.node(key).orElseThrow().modRevision();
+    }
+
+    private TaskReport undo() {
+        return run(keeper.journal().nextUndo(), Direction.UNDO);
+    }
+
+    private TaskReport redo() {
+        return run(keeper.journal().nextRedo(), Direction.REDO);
+    }
+
+    private TaskReport run(Optional<JournalEntry> entry, Direction direction) {
+        return clock.call(() -> new UndoRun(keys, entry.orElseThrow(), direction).run(new Unwatched()));
+    }
+
+    private static final class Unwatched implements Job.Monitor {
+        @Override
+        public boolean isCancelled() {
+            return false;
+        }
+
+        @Override
+        public void progress(int doneCount, int totalCount) {}
+    }
+}

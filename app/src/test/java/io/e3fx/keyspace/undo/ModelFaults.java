@@ -1,0 +1,92 @@
+package io.e3fx.keyspace.undo;
+
+import io.e3fx.app.CuttableProxy;
+import java.util.regex.Pattern;
+
+/** Injects one network fault into an operation, and lets the other client write at the worst moment. Thread-safe. */
+final class ModelFaults {
+
+    enum Kind {
+        NONE,
+        DROP_REQUEST,
+        DROP_RESPONSE,
+        /** The request arrives just before the app sends it again. */
+        DELAY_REQUEST,
+        /** The request arrives after the operation has ended. */
+        DELAY_PAST_END
+    }
+
+    /**
+     * Matches the TTL field of a LeaseTimeToLiveResponse for the model's leases. It is rewritten to 0, so that the app
+     * sees every lease in its last second, as can happen with a short lease that is kept alive.
+     */
+    private static final Pattern REMAINING_TTL =
+            Pattern.compile("\\x18[\\x01-\\x7f](?=\\x20\\x%02x)".formatted(ModelRun.LEASE_SECONDS));
+
+    private final CuttableProxy proxy;
+    private Kind kind = Kind.NONE;
+    private String marker = "";
+    private int skippedRequests;
+    private Runnable meanwhile = () -> {};
+    private boolean dropsResponse;
+    private int requestsUntilDelivery = -1;
+    private int injectedCount;
+
+    ModelFaults(CuttableProxy proxy) {
+        this.proxy = proxy;
+        proxy.interceptRequests(this::request);
+        proxy.dropResponseIf(this::response);
+        proxy.editResponses(bytes -> REMAINING_TTL.matcher(bytes).replaceAll("\u0018\u0000"));
+    }
+
+    /** Injects the fault into a request that contains the marker, after skipping some of them. */
+    synchronized void arm(Kind fault, String text, int skipped, Runnable action) {
+        kind = fault;
+        marker = text;
+        skippedRequests = skipped;
+        meanwhile = action;
+    }
+
+    /** Injects nothing more, and lets a delayed request arrive. */
+    synchronized void disarm() {
+        kind = Kind.NONE;
+        dropsResponse = false;
+        requestsUntilDelivery = -1;
+        proxy.deliverDelayed();
+    }
+
+    synchronized int injectedCount() {
+        return injectedCount;
+    }
+
+    private synchronized CuttableProxy.Fate request(String bytes) {
+        if (!bytes.contains(marker)) {
+            return CuttableProxy.Fate.FORWARD;
+        }
+        if (requestsUntilDelivery-- == 0) {
+            proxy.deliverDelayed();
+        }
+        if (kind == Kind.NONE || skippedRequests-- > 0) {
+            return CuttableProxy.Fate.FORWARD;
+        }
+        Kind fault = kind;
+        kind = Kind.NONE;
+        injectedCount++;
+        if (fault == Kind.DROP_RESPONSE) {
+            dropsResponse = true;
+            return CuttableProxy.Fate.FORWARD;
+        }
+        meanwhile.run();
+        requestsUntilDelivery = fault == Kind.DELAY_REQUEST ? injectedCount % 4 : -1;
+        return fault == Kind.DROP_REQUEST ? CuttableProxy.Fate.DROP : CuttableProxy.Fate.DELAY;
+    }
+
+    private synchronized boolean response() {
+        if (!dropsResponse) {
+            return false;
+        }
+        dropsResponse = false;
+        meanwhile.run();
+        return true;
+    }
+}

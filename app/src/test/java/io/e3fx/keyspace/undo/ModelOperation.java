@@ -1,0 +1,15 @@
+package io.e3fx.keyspace.undo;
+
+import io.e3fx.keyspace.task.Job;
+import io.e3fx.keyspace.undo.ModelOracle.Edit;
+import io.e3fx.launcher.client.KeyAccess;
+import java.util.List;
+import java.util.function.Function;
+
+/**
+ * An operation of the model test after its preview.
+ *
+ * @param asked the groups of edits that the user has confirmed
+ * @param countsGroups false if a step of the report may be a whole directory
+ */
+record ModelOperation(String name, List<List<Edit>> asked, boolean countsGroups, Function<KeyAccess, Job> job) {}

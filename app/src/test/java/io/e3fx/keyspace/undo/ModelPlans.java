@@ -1,0 +1,136 @@
+package io.e3fx.keyspace.undo;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.e3fx.app.session.KeyspaceSession;
+import io.e3fx.keyspace.formats.KeyNaming;
+import io.e3fx.keyspace.plan.Differences;
+import io.e3fx.keyspace.plan.KeyDifference;
+import io.e3fx.keyspace.plan.OperationLimits;
+import io.e3fx.keyspace.plan.Plan;
+import io.e3fx.keyspace.plan.PlanRun;
+import io.e3fx.keyspace.plan.Planner;
+import io.e3fx.keyspace.plan.Planner.Scope;
+import io.e3fx.keyspace.plan.Transfer;
+import io.e3fx.keyspace.task.KeyTally;
+import io.e3fx.keyspace.undo.ModelCluster.Entry;
+import io.e3fx.keyspace.undo.ModelOracle.Edit;
+import io.e3fx.launcher.client.Key;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/**
+ * Previews compare, import and restore with all rows selected. The expected edits come from two flat maps without
+ * directories.
+ *
+ * @param user the user who writes
+ * @param shown all keys of the seed, regardless of permissions
+ */
+record ModelPlans(User user, Map<String, Entry> shown) {
+    private static final OperationLimits LIMITS = OperationLimits.defaults();
+    private static final InstantSource CLOCK = InstantSource.system();
+
+    /** A connection, and the keys that its user may read and write. */
+    record User(KeyspaceSession session, Predicate<String> isPermitted) {}
+
+    /** Absent if the reader sees no key in the source. */
+    Optional<ModelOperation> compare(User reader, String source, String target) throws Exception {
+        Map<String, Entry> wanted = new TreeMap<>();
+        ModelRun.atOrBelow(source, shown).stream()
+                .filter(reader.isPermitted())
+                .forEach(key -> wanted.put(target + key.substring(source.length()), shown.get(key)));
+        if (wanted.isEmpty()) {
+            return Optional.empty();
+        }
+        Transfer.Route route = new Transfer.Route(Key.of(source), Key.of(target));
+        Differences preview =
+                planner().compareDirectory(reader.session().keys(), Transfer.Kind.COPY, route, Scope.BOTH);
+        for (String key : ModelRun.atOrBelow(source, shown)) {
+            assertThat(preview.plan().unreadable().source().stream().anyMatch(range -> range.contains(Key.of(key))))
+                    .as("whether the preview names a range with %s", key)
+                    .isNotEqualTo(reader.isPermitted().test(key));
+        }
+        List<String> covered = ModelRun.atOrBelow(target, shown).stream()
+                .filter(key -> reader.isPermitted().test(source + key.substring(target.length())))
+                .toList();
+        return Optional.of(apply("COMPARE " + source + " with " + target, preview, wanted, covered));
+    }
+
+    /** Imports a CSV file with these relative names and values. */
+    ModelOperation importCsv(Path file, Map<String, String> values, String directory, Scope scope) throws Exception {
+        Map<String, Entry> wanted = new TreeMap<>();
+        StringBuilder csv = new StringBuilder("key,value\n");
+        values.forEach((name, value) -> {
+            wanted.put(directory + "/" + name, new Entry(value, 0));
+            csv.append(name).append(',').append(value).append('\n');
+        });
+        Differences preview =
+                planner().compareFile(Files.writeString(file, csv), new KeyNaming(false, Key.SLASH), directory, scope);
+        List<String> covered = shown.keySet().stream()
+                .filter(key -> scope == Scope.BOTH && key.startsWith(directory + "/"))
+                .toList();
+        return apply("IMPORT " + values + " into " + directory + ", " + scope, preview, wanted, covered);
+    }
+
+    /** Restores a key or directory of a backup that has these keys. */
+    ModelOperation restore(KeyspaceSession backup, Map<String, Entry> saved, String path, Set<Long> revokedLeases)
+            throws Exception {
+        Map<String, Entry> wanted = new TreeMap<>();
+        for (String key : ModelRun.atOrBelow(path, saved)) {
+            Entry entry = saved.get(key);
+            wanted.put(
+                    key,
+                    revokedLeases.contains(entry.lease()) ? new Entry(entry.value(), ModelOracle.NEW_LEASE) : entry);
+        }
+        Differences preview = planner().compareSnapshot(backup.keys(), List.of(Key.of(path)));
+        return apply("RESTORE " + path, preview, wanted, List.of());
+    }
+
+    /** The keys in {@code covered} are deleted unless they are wanted. */
+    private ModelOperation apply(String name, Differences preview, Map<String, Entry> wanted, List<String> covered) {
+        List<Edit> edits = new ArrayList<>();
+        wanted.forEach(
+                (key, entry) -> edits.add(new Edit(key, Optional.ofNullable(shown.get(key)), Optional.of(entry))));
+        covered.stream()
+                .filter(key -> !wanted.containsKey(key))
+                .forEach(key -> edits.add(new Edit(key, Optional.of(shown.get(key)), Optional.empty())));
+        edits.removeIf(edit ->
+                edit.before().equals(edit.after()) || !user.isPermitted().test(edit.key()));
+
+        List<Key> offered = preview.list().stream()
+                .filter(row -> row.kind().isPossible())
+                .map(KeyDifference::key)
+                .toList();
+        assertThat(offered.stream().map(Key::text))
+                .as("the rows of %s with %s", name, shown)
+                .containsExactlyInAnyOrderElementsOf(
+                        edits.stream().map(Edit::key).toList());
+        Plan plan = preview.taking(Set.copyOf(offered));
+        assertThat(plan.tally().counts())
+                .as("the confirmation of %s", name)
+                .isEqualTo(edits.stream()
+                        .collect(Collectors.groupingBy(ModelPlans::effect, Collectors.summingInt(_ -> 1))));
+        return new ModelOperation(
+                name, edits.stream().map(List::of).toList(), true, access -> new PlanRun(access, plan, LIMITS, CLOCK));
+    }
+
+    private static KeyTally.Effect effect(Edit edit) {
+        if (edit.after().isEmpty()) {
+            return KeyTally.Effect.DELETE;
+        }
+        return edit.before().isEmpty() ? KeyTally.Effect.CREATE : KeyTally.Effect.UPDATE;
+    }
+
+    Planner planner() {
+        return new Planner(user.session().keys(), LIMITS, CLOCK);
+    }
+}

@@ -1,0 +1,494 @@
+package io.e3fx.keyspace.undo;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.e3fx.app.session.KeyspaceSession;
+import io.e3fx.app.session.Session;
+import io.e3fx.app.session.SnapshotSession;
+import io.e3fx.keyspace.plan.OnExisting;
+import io.e3fx.keyspace.plan.OperationLimits;
+import io.e3fx.keyspace.plan.Plan;
+import io.e3fx.keyspace.plan.PlanRun;
+import io.e3fx.keyspace.plan.Planner;
+import io.e3fx.keyspace.plan.Planner.Scope;
+import io.e3fx.keyspace.plan.Transfer;
+import io.e3fx.keyspace.plan.TtlRun;
+import io.e3fx.keyspace.task.Job;
+import io.e3fx.keyspace.task.KeyTally;
+import io.e3fx.keyspace.task.MutationTask;
+import io.e3fx.keyspace.task.TaskFailure;
+import io.e3fx.keyspace.task.TaskLabel;
+import io.e3fx.keyspace.task.TaskLabel.Activity;
+import io.e3fx.keyspace.task.TaskReport;
+import io.e3fx.keyspace.undo.Journal.Direction;
+import io.e3fx.keyspace.undo.ModelCluster.Entry;
+import io.e3fx.keyspace.undo.ModelOracle.Edit;
+import io.e3fx.keyspace.undo.ModelOracle.Verdict;
+import io.e3fx.keyspace.undo.ModelPlans.User;
+import io.e3fx.launcher.client.Bytes;
+import io.e3fx.launcher.client.Key;
+import io.e3fx.launcher.client.KeyAccess;
+import io.e3fx.launcher.client.KeyNode;
+import io.e3fx.launcher.client.Listing;
+import io.e3fx.launcher.client.Mutation;
+import io.e3fx.launcher.client.Scheduler;
+import io.e3fx.launcher.client.Ttl;
+import io.e3fx.launcher.client.Write;
+import io.e3fx.launcher.client.WriteOutcome;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Random;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+
+/** One seed of the model test: random operations and undos in a directory of its own. */
+final class ModelRun {
+
+    private static final int OPERATIONS = 24;
+    static final long LEASE_SECONDS = 120;
+    private static final List<String> DIRECTORIES = List.of("/a", "/b", "/c");
+
+    /** Some are prefixes of others. */
+    private static final List<String> NAMES = List.of("", "/1", "/2", "/2/x", "/3", "/sub", "/sub/1", "/sub/2");
+
+    private static final OperationLimits LIMITS = OperationLimits.defaults();
+    private static final Scheduler CLOCK = Scheduler.SYSTEM;
+
+    /** The groups that a journal entry may have, and the revision of its preview. */
+    private record Recorded(List<List<Edit>> groups, long revision) {}
+
+    private final Random random;
+    private final String root;
+    private final Session session;
+    private final User admin;
+    private final User restricted;
+    private final Path folder;
+    private final Set<Long> revokedLeases = new HashSet<>();
+    private final ModelCluster cluster;
+    private final ModelFaults faults;
+    private final ModelOracle oracle;
+    private final JournaledKeys keys;
+    private final List<Long> leases = new ArrayList<>();
+    private final Set<Long> foreignRevisions = ConcurrentHashMap.newKeySet();
+    private final Map<Long, Recorded> recorded = new HashMap<>();
+    private final List<String> log = new ArrayList<>();
+    private int valueCount;
+
+    /** A snapshot file, and the keys of the seed in it. */
+    private record Backup(SnapshotSession session, Map<String, Entry> keys) {}
+
+    /** The user of the second session gets permissions in this seed's directory. */
+    ModelRun(
+            long seed,
+            Session session,
+            Session restrictedSession,
+            ModelCluster cluster,
+            ModelFaults faults,
+            Path folder) {
+        this.random = new Random(new SplittableRandom(seed).nextLong());
+        this.root = "/seed" + seed;
+        this.session = session;
+        this.cluster = cluster;
+        this.faults = faults;
+        this.oracle = new ModelOracle(cluster, root);
+        this.folder = folder;
+        this.admin = new User(session, _ -> true);
+        this.restricted =
+                new User(restrictedSession, key -> !key.startsWith(root + "/a/sub/") && !key.equals(root + "/c"));
+        this.keys = journaled(session, new JournalKeeper(JournalLimits.defaults(), () -> {}));
+    }
+
+    private static JournaledKeys journaled(KeyspaceSession of, JournalKeeper keeper) {
+        return new JournaledKeys(of.keys(), keeper, JournalLimits.defaults(), CLOCK, _ -> {}, new OwnWrites());
+    }
+
+    /** The operations so far, with their faults and reports. */
+    List<String> log() {
+        return log;
+    }
+
+    void run() throws Exception {
+        String user = restricted.session().access().credentials().orElseThrow().user();
+        cluster.addUser(user);
+        cluster.permit(user, root, root + "/a/sub/");
+        cluster.permit(user, root + "/a/sub0", root + "/c");
+        cluster.permit(user, root + "/c/", root + "0");
+        leases.addAll(List.of(cluster.grant(LEASE_SECONDS), cluster.grant(LEASE_SECONDS)));
+        Map.of(
+                        "/a/z",
+                        "after the unreadable range",
+                        "/a/2",
+                        "same",
+                        "/b/2",
+                        "same",
+                        "/b/2/x",
+                        "below",
+                        "/a/sub/1",
+                        "unreadable",
+                        "/b/sub/1",
+                        "unreadable",
+                        "/c",
+                        KeyNode.DIRECTORY_MARKER.text(),
+                        "/c/2",
+                        "parent",
+                        "/c/2/x",
+                        "child")
+                .forEach((name, value) -> cluster.put(root + name, value, 0));
+        cluster.put(root + "/c/1", "leased", leases.getFirst());
+        Path file = folder.resolve("backup.db");
+        cluster.saveBackup(file);
+        try (SnapshotSession snapshot = SnapshotSession.open(file, '/', CLOCK, _ -> {})) {
+            Backup backup = new Backup(snapshot, cluster.snapshot(root, 0).keys());
+            runAwkwardCases(backup);
+            runRandomOperations(backup);
+        }
+        leases.forEach(cluster::revoke);
+    }
+
+    /** Cases that random operations reach only with some seeds. */
+    private void runAwkwardCases(Backup backup) throws Exception {
+        List<String> listed = new ArrayList<>();
+        restricted.session().keys().list(Key.of(root), new Listing() {
+            @Override
+            public void begin() {
+                listed.clear();
+            }
+
+            @Override
+            public void child(KeyNode child) {
+                listed.add(child.key().label());
+            }
+
+            @Override
+            public void received(long bytes) {}
+        });
+        assertThat(listed).as("directories that span several permitted ranges").containsExactly("a", "b", "c");
+        runUndisturbed(
+                plans(admin).compare(restricted, root + "/a", root + "/b").orElseThrow());
+        cluster.put(root + "/c/1", "overwritten", leases.getFirst());
+        cluster.delete(root + "/c");
+        cluster.delete(root + "/c/2/x");
+        runUndisturbed(plans(admin).restore(backup.session(), backup.keys(), root, revokedLeases));
+        runUndisturbed(plans(admin)
+                .importCsv(folder.resolve("keys.csv"), Map.of("2/x/y", "imported"), root + "/c", Scope.THERE));
+    }
+
+    private void runUndisturbed(ModelOperation operation) {
+        long revision = cluster.revision();
+        log.add(operation.name());
+        TaskReport report = operation.job().apply(session.keys()).run(new Unwatched());
+        Verdict verdict = oracle.judge(operation.asked(), revision, Set.of());
+        assertThat(verdict.left()).isEmpty();
+        checkReport(report, verdict, true);
+    }
+
+    private ModelPlans plans(User user) {
+        return new ModelPlans(user, cluster.snapshot(root, 0).keys());
+    }
+
+    private void runRandomOperations(Backup backup) throws Exception {
+        for (int i = 0; i < OPERATIONS; i++) {
+            leases.forEach(cluster::keepAlive);
+            while (cluster.snapshot(root, 0).keys().size() < 6) {
+                IntStream.range(0, 5).forEach(_ -> foreignPut(randomKey()).run());
+            }
+            if (random.nextInt(25) == 0) {
+                revokedLeases.add(leases.getFirst());
+                cluster.revoke(leases.set(0, cluster.grant(LEASE_SECONDS)));
+                foreignRevisions.add(cluster.put("/barrier", "", 0));
+            }
+            switch (random.nextInt(10)) {
+                case 0, 1, 2 -> take(Direction.UNDO);
+                case 3 -> take(Direction.REDO);
+                default -> operate(backup);
+            }
+        }
+    }
+
+    private void operate(Backup backup) throws Exception {
+        long revision = cluster.revision();
+        Map<String, Entry> shown = cluster.snapshot(root, revision).keys();
+        if (shown.isEmpty()) {
+            return;
+        }
+        String key = pick(List.copyOf(shown.keySet()));
+        String directory = key.substring(0, root.length() + 2);
+        // The editor cannot open a directory marker.
+        int kind = random.nextInt(shown.get(key).value().equals(KeyNode.DIRECTORY_MARKER.text()) ? 11 : 13);
+        User user = kind < 5 ? pick(List.of(admin, restricted)) : admin;
+        ModelPlans plans = new ModelPlans(user, shown);
+        ModelOperation operation = switch (kind) {
+            case 0, 1 -> {
+                Optional<ModelOperation> compared =
+                        plans.compare(pick(List.of(admin, restricted)), directory, otherDirectory(directory));
+                yield compared.isPresent() ? compared.get() : restore(plans, backup);
+            }
+            case 2 -> importCsv(plans);
+            case 3, 4 -> restore(plans, backup);
+            case 5, 6 -> transfer(Transfer.Kind.MOVE, directory, otherDirectory(directory), shown);
+            case 7 -> transfer(Transfer.Kind.COPY, directory, otherDirectory(directory), shown);
+            case 8 -> transfer(Transfer.Kind.MOVE, key, otherKey(key, shown), shown);
+            case 9, 10 -> delete(random.nextInt(4) > 0 ? directory : key, shown);
+            case 11 -> save(key, shown);
+            default -> setTtl(key, shown);
+        };
+        JournaledKeys together =
+                journaled(user.session(), keys.keeper()).together(new TaskLabel(Activity.MOVE, operation.name()));
+        Verdict verdict = execute(operation, together, revision);
+        for (List<Edit> group : verdict.left()) {
+            if (needsForbiddenLease(group, user, revision)) {
+                continue;
+            }
+            assertThat(group.stream().map(Edit::key))
+                    .as("a group is left only because of a conflict")
+                    .anyMatch(verdict.disturbed()::contains);
+        }
+        List<List<Edit>> groups = new ArrayList<>(verdict.applied());
+        groups.addAll(verdict.preempted());
+        recorded.put(together.number(), new Recorded(groups, revision));
+    }
+
+    /** Attaching a key to a lease requires write permission on all of its keys; etcd 3.4 does not check that in a transaction. */
+    private boolean needsForbiddenLease(List<Edit> group, User user, long sinceRevision) {
+        Set<Long> needed = group.stream()
+                .flatMap(edit -> edit.after().stream())
+                .map(Entry::lease)
+                .filter(lease -> lease != 0)
+                .collect(Collectors.toSet());
+        return !needed.isEmpty()
+                && LongStream.rangeClosed(sinceRevision, cluster.revision())
+                        .boxed()
+                        .flatMap(revision -> cluster.snapshot(root, revision).keys().entrySet().stream())
+                        .anyMatch(key -> needed.contains(key.getValue().lease())
+                                && !user.isPermitted().test(key.getKey()));
+    }
+
+    private void take(Direction direction) {
+        Journal journal = keys.keeper().journal();
+        Optional<JournalEntry> entry = direction == Direction.UNDO ? journal.nextUndo() : journal.nextRedo();
+        if (entry.isEmpty()) {
+            return;
+        }
+        Recorded original = recorded.get(entry.get().number());
+        List<List<Edit>> asked = original.groups().stream()
+                .map(group -> group.stream()
+                        .map(edit -> direction == Direction.UNDO ? edit.inverse() : edit)
+                        .toList())
+                .toList();
+        ModelOperation operation = new ModelOperation(
+                direction + " of " + entry.get().label().subject(),
+                asked,
+                true,
+                _ -> new UndoRun(keys.persistent(() -> false), entry.get(), direction));
+        Verdict verdict = execute(operation, keys, cluster.revision());
+        if (foreignRevisions.stream().allMatch(revision -> revision <= original.revision())) {
+            assertThat(verdict.left()).as("nobody has interfered").isEmpty();
+        }
+    }
+
+    /** Runs an operation with an injected fault and a concurrent writer, and compares its report with the cluster. */
+    private Verdict execute(ModelOperation operation, KeyAccess access, long previewRevision) {
+        List<String> involved =
+                operation.asked().stream().flatMap(List::stream).map(Edit::key).toList();
+        ModelFaults.Kind fault = pick(List.of(ModelFaults.Kind.values()));
+        // etcd cannot guard a create against a key that was created and deleted again, so a delayed create would be
+        // applied after the delete.
+        boolean mayDelete = fault != ModelFaults.Kind.DELAY_REQUEST && fault != ModelFaults.Kind.DELAY_PAST_END;
+        if (!operation.name().startsWith("TTL") && random.nextInt(3) == 0) {
+            foreignWrite(involved, true).run();
+        }
+        Runnable meanwhile = random.nextBoolean() ? foreignWrite(involved, mayDelete) : () -> {};
+        // A TTL task reads its key first, and a write before that would be a different operation.
+        int skipped = operation.name().startsWith("TTL") ? 2 : Math.max(0, random.nextInt(6) - 3);
+        faults.arm(fault, root, skipped, () -> {
+            foreignRevisions.add(cluster.put("/barrier", "", 0));
+            meanwhile.run();
+        });
+        log.add(operation.name() + " with " + fault);
+        TaskReport report =
+                operation.job().apply(access.persistent(() -> false)).run(new Unwatched());
+        faults.disarm();
+        log.add("  %d of %d done, left: %s"
+                .formatted(
+                        report.doneCount(),
+                        report.totalCount(),
+                        report.failures().stream()
+                                .map(failure -> failure.getClass().getSimpleName() + " " + failure.key())
+                                .toList()));
+        Verdict verdict = oracle.judge(operation.asked(), previewRevision, foreignRevisions);
+        checkReport(report, verdict, operation.countsGroups());
+        return verdict;
+    }
+
+    private static void checkReport(TaskReport report, Verdict verdict, boolean countsGroups) {
+        int applied = verdict.applied().size();
+        int possible = applied + verdict.preempted().size();
+        assertThat(report.end()).isEqualTo(TaskReport.End.COMPLETE);
+        assertThat(report.failures()).as("outcomes are resolved").noneMatch(TaskFailure.Unknown.class::isInstance);
+        boolean isOneStep = !countsGroups && report.totalCount() == 1;
+        assertThat(report.doneCount())
+                .as("steps reported as done")
+                .isBetween(isOneStep ? Math.min(1, applied) : applied, possible);
+        assertThat(report.failures().isEmpty()).isEqualTo(report.doneCount() == report.totalCount());
+        Set<String> failed =
+                report.failures().stream().map(failure -> failure.key().text()).collect(Collectors.toSet());
+        assertThat(verdict.applied().stream().flatMap(List::stream).map(Edit::key))
+                .as("keys reported as left")
+                .noneMatch(key -> failed.contains(key) && !verdict.disturbed().contains(key));
+    }
+
+    private ModelOperation restore(ModelPlans plans, Backup backup) throws Exception {
+        String path = pick(List.of(
+                root, root + pick(DIRECTORIES), pick(List.copyOf(backup.keys().keySet()))));
+        return plans.restore(backup.session(), backup.keys(), path, revokedLeases);
+    }
+
+    private ModelOperation importCsv(ModelPlans plans) throws Exception {
+        Map<String, String> values = new TreeMap<>();
+        for (int i = 0; i < 4; i++) {
+            values.put(pick(NAMES.subList(1, NAMES.size())).substring(1), "file" + valueCount++);
+        }
+        return plans.importCsv(
+                folder.resolve("keys.csv"), values, root + pick(DIRECTORIES), pick(List.of(Scope.values())));
+    }
+
+    private String otherDirectory(String directory) {
+        return pick(DIRECTORIES.stream()
+                .map(root::concat)
+                .filter(other -> !other.equals(directory))
+                .toList());
+    }
+
+    /** A key without keys below it may also move to its parent's name or below its own. */
+    private String otherKey(String key, Map<String, Entry> shown) {
+        String other = randomKey();
+        boolean isNested = other.startsWith(key + "/") || key.startsWith(other + "/");
+        return other.equals(key) || (isNested && atOrBelow(key, shown).size() > 1) ? otherKey(key, shown) : other;
+    }
+
+    private ModelOperation transfer(Transfer.Kind kind, String source, String target, Map<String, Entry> shown)
+            throws Exception {
+        OnExisting onExisting = pick(List.of(OnExisting.SKIP, OnExisting.OVERWRITE));
+        List<List<Edit>> asked = new ArrayList<>();
+        for (String key : atOrBelow(source, shown)) {
+            String moved = target + key.substring(source.length());
+            Optional<Entry> entry = Optional.of(shown.get(key));
+            Optional<Entry> there = Optional.ofNullable(shown.get(moved));
+            if (there.isPresent()
+                    && (onExisting == OnExisting.SKIP || (kind == Transfer.Kind.COPY && there.equals(entry)))) {
+                continue;
+            }
+            Edit put = new Edit(moved, there, entry);
+            Edit delete = new Edit(key, entry, Optional.empty());
+            asked.add(kind == Transfer.Kind.COPY ? List.of(put) : List.of(put, delete));
+        }
+        Plan plan = new Planner(keys, LIMITS, CLOCK).plan(Transfer.to(kind, Key.of(source), Key.of(target)));
+        return new ModelOperation(
+                kind + " " + source + " to " + target + ", " + onExisting,
+                asked,
+                true,
+                access -> new PlanRun(access, plan.with(onExisting), LIMITS, CLOCK));
+    }
+
+    private ModelOperation delete(String path, Map<String, Entry> shown) throws Exception {
+        OptionalLong revision = session.revision();
+        KeyNode node = read(Key.of(path));
+        List<List<Edit>> asked = atOrBelow(path, shown).stream()
+                .map(key -> List.of(new Edit(key, Optional.of(shown.get(key)), Optional.empty())))
+                .toList();
+        return new ModelOperation(
+                "DELETE " + path,
+                asked,
+                false,
+                access -> new PlanRun(access, Plan.deleting(List.of(node), revision), LIMITS, CLOCK));
+    }
+
+    /** A save of the editor, or a new key with a TTL. */
+    private ModelOperation save(String key, Map<String, Entry> shown) throws Exception {
+        String free = randomKey();
+        String value = "app" + valueCount++;
+        boolean isNew = !shown.containsKey(free);
+        Edit edit = isNew
+                ? new Edit(free, Optional.empty(), Optional.of(new Entry(value, ModelOracle.NEW_LEASE)))
+                : new Edit(
+                        key,
+                        Optional.of(shown.get(key)),
+                        Optional.of(new Entry(value, shown.get(key).lease())));
+        long modRevision = read(Key.of(key).own()).modRevision();
+        return new ModelOperation("SAVE " + edit.key(), List.of(List.of(edit)), true, access -> _ -> {
+            WriteOutcome result = isNew
+                    ? access.create(Key.of(free), Bytes.of(value), new Ttl.Seconds(3600))
+                    : access.save(Key.of(key), Bytes.of(value), new Ttl.Unchanged(Optional.empty()), modRevision);
+            List<TaskFailure> failures = result instanceof WriteOutcome.Applied
+                    ? List.of()
+                    : List.of(MutationTask.failure(
+                            new Mutation.Step(0, Write.delete(Key.of(edit.key())), result), Optional.empty()));
+            return new TaskReport(1 - failures.size(), 1, KeyTally.NONE, failures, TaskReport.End.COMPLETE);
+        });
+    }
+
+    private ModelOperation setTtl(String key, Map<String, Entry> shown) {
+        Entry entry = shown.get(key);
+        Edit edit = new Edit(key, Optional.of(entry), Optional.of(new Entry(entry.value(), ModelOracle.NEW_LEASE)));
+        TtlRun.Notice notice = pick(List.of(TtlRun.Notice.values()));
+        TtlRun.Change change = new TtlRun.Change.To(Duration.ofHours(1));
+        return new ModelOperation(
+                "TTL " + key,
+                List.of(List.of(edit)),
+                true,
+                access -> new TtlRun(access, List.of(Key.of(key).own()), change, notice, LIMITS, CLOCK));
+    }
+
+    /** Picks a random write for the other client to send later, usually at or near a key of the operation. */
+    private Runnable foreignWrite(List<String> involved, boolean mayDelete) {
+        String near = involved.isEmpty() ? randomKey() : pick(involved);
+        String key = random.nextBoolean() ? near : near.substring(0, root.length() + 2) + pick(NAMES);
+        return mayDelete && random.nextInt(3) == 0 ? () -> foreignRevisions.add(cluster.delete(key)) : foreignPut(key);
+    }
+
+    private Runnable foreignPut(String key) {
+        String value = "other" + valueCount++;
+        long lease = random.nextBoolean() ? pick(leases) : 0;
+        return () -> foreignRevisions.add(cluster.put(key, value, lease));
+    }
+
+    private KeyNode read(Key path) throws Exception {
+        return keys.read(path).node().orElseThrow();
+    }
+
+    private String randomKey() {
+        return root + pick(DIRECTORIES) + pick(NAMES);
+    }
+
+    private <T> T pick(List<T> choices) {
+        return choices.get(random.nextInt(choices.size()));
+    }
+
+    static List<String> atOrBelow(String path, Map<String, Entry> shown) {
+        return shown.keySet().stream()
+                .filter(key -> key.equals(path) || key.startsWith(path + "/"))
+                .toList();
+    }
+
+    static final class Unwatched implements Job.Monitor {
+        @Override
+        public boolean isCancelled() {
+            return false;
+        }
+
+        @Override
+        public void progress(int doneCount, int totalCount) {}
+    }
+}

@@ -1,0 +1,124 @@
+package io.e3fx.keyspace.undo;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.e3fx.app.CuttableProxy;
+import io.e3fx.app.OneMember;
+import io.e3fx.app.session.AddressMap;
+import io.e3fx.app.session.ClusterAccess;
+import io.e3fx.app.session.Session;
+import io.e3fx.keyspace.formats.KeyNaming;
+import io.e3fx.keyspace.formats.UnfitFileException;
+import io.e3fx.keyspace.plan.OnExisting;
+import io.e3fx.keyspace.plan.OperationLimits;
+import io.e3fx.keyspace.plan.Plan;
+import io.e3fx.keyspace.plan.PlanRun;
+import io.e3fx.keyspace.plan.Planner;
+import io.e3fx.keyspace.plan.Transfer;
+import io.e3fx.launcher.client.ApiVersion;
+import io.e3fx.launcher.client.Credentials;
+import io.e3fx.launcher.client.Endpoint;
+import io.e3fx.launcher.client.Key;
+import io.e3fx.launcher.client.KeyAccess;
+import io.e3fx.testkit.SentRequest;
+import io.e3fx.testkit.TestCluster;
+import io.e3fx.testkit.TestKit;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Runs random operations and undos through a proxy that drops and delays requests and responses, beside a second writer and
+ * leases that are kept alive. No value is lost, no lease changes unasked, no write of the other client is overwritten, and each
+ * report matches the cluster. Compare, import and restore also run as a restricted user.
+ *
+ * <p>{@code -De3fx.model.seed} sets the first seed and {@code -De3fx.model.seeds} their number.
+ */
+abstract class MutationModelIT {
+
+    /** Transactions are small enough to split most directory moves. */
+    static final String[] FLAGS = {"--max-txn-ops=6", "--bcrypt-cost=4"};
+
+    abstract OneMember startMember(Path folder) throws IOException;
+
+    @Test
+    void operationsAndUndosLoseNothing(@TempDir Path folder) throws Exception {
+        long first = Long.getLong("e3fx.model.seed", new Random().nextInt(1_000_000));
+        int count = Integer.getInteger("e3fx.model.seeds", 5);
+        System.out.println("-De3fx.model.seed=" + first + " -De3fx.model.seeds=" + count);
+        try (OneMember member = startMember(folder).awaitServing();
+                CuttableProxy proxy = new CuttableProxy();
+                ModelCluster cluster = new ModelCluster(member.url());
+                Session session = session(proxy, "root")) {
+            proxy.connect(member.port());
+            cluster.enableAuth();
+            copyToV2StaysInItsDestination(cluster, session);
+
+            importRejectsUndoubledQuotes(session, folder);
+            ModelFaults faults = new ModelFaults(proxy);
+            for (long seed = first; seed < first + count; seed++) {
+                Session restricted = session(proxy, "user" + seed);
+                ModelRun run = new ModelRun(seed, session, restricted, cluster, faults, folder);
+                try (restricted) {
+                    run.run();
+                } catch (AssertionError | Exception failure) {
+                    throw new AssertionError(
+                            "-De3fx.model.seed=" + seed + "\n" + String.join("\n", run.log()), failure);
+                }
+            }
+            System.out.println("injected faults: " + faults.injectedCount());
+            assertThat(faults.injectedCount()).isPositive();
+        }
+    }
+
+    private static void copyToV2StaysInItsDestination(ModelCluster cluster, Session session) throws Exception {
+        List.of("/odd/d", "/odd//d", "/odd/x/../../outside").forEach(key -> cluster.put(key, key, 0));
+        try (TestKit kit = new TestKit()) {
+            TestCluster destination = kit.cluster();
+            try (Session target = new Session(
+                    ClusterAccess.of(destination.endpoints()).in(kit.environment()), _ -> {}, _ -> {}, _ -> {})) {
+                KeyAccess v2 = target.keys();
+                OperationLimits limits = OperationLimits.defaults();
+                Plan plan = new Planner(v2, limits, InstantSource.system())
+                        .plan(
+                                session.keys(),
+                                Transfer.to(Transfer.Kind.TAKE_OVER, Key.of("/odd"), Key.of("/copy")),
+                                _ -> {});
+                kit.clock()
+                        .call(() -> new PlanRun(v2, plan.with(OnExisting.OVERWRITE), limits, InstantSource.system())
+                                .run(new ModelRun.Unwatched()));
+            }
+            assertThat(destination.traffic().takeRequests())
+                    .filteredOn(SentRequest::isWrite)
+                    .extracting(write -> URI.create(write.target()).getPath())
+                    .containsExactly("/v2/keys/copy", "/v2/keys/copy/d");
+        }
+    }
+
+    private static void importRejectsUndoubledQuotes(Session session, Path folder) throws IOException {
+        Path file = Files.writeString(folder.resolve("quotes.csv"), "key,value\ndb,\"{\"host\":\"db1\"}\"\n");
+        ModelPlans plans = new ModelPlans(new ModelPlans.User(session, _ -> true), Map.of());
+        assertThatThrownBy(() ->
+                        plans.planner().compareFile(file, new KeyNaming(false, Key.SLASH), "/csv", Planner.Scope.THERE))
+                .isInstanceOf(UnfitFileException.class);
+    }
+
+    private static Session session(CuttableProxy proxy, String user) {
+        ClusterAccess access = new ClusterAccess(
+                        Endpoint.parseList(proxy.url()),
+                        Optional.of(new Credentials(user, user)),
+                        Optional.empty(),
+                        AddressMap.NONE)
+                .with(ApiVersion.V3);
+        return new Session(access, _ -> {}, _ -> {}, _ -> {});
+    }
+}

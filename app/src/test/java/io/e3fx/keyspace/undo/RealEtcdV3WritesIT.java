@@ -1,0 +1,160 @@
+package io.e3fx.keyspace.undo;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.e3fx.app.CuttableProxy;
+import io.e3fx.app.OneMember;
+import io.e3fx.app.session.ClusterAccess;
+import io.e3fx.app.session.Session;
+import io.e3fx.keyspace.plan.PlanRun;
+import io.e3fx.keyspace.plan.Transfer.Kind;
+import io.e3fx.keyspace.task.TaskFailure;
+import io.e3fx.keyspace.task.TaskLabel.Activity;
+import io.e3fx.keyspace.undo.Journal.Direction;
+import io.e3fx.launcher.client.Bytes;
+import io.e3fx.launcher.client.ClientOptions;
+import io.e3fx.launcher.client.Endpoint;
+import io.e3fx.launcher.client.Key;
+import io.e3fx.launcher.client.Ttl;
+import io.e3fx.launcher.client.WriteOutcome;
+import io.e3fx.launcher.client.v3.V3Client;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Adds scenarios for etcd's limits, its lease timer, and requests that are lost or delayed on a real connection. */
+class RealEtcdV3WritesIT extends V3WritesScenarios {
+
+    private static OneMember member;
+
+    @AutoClose
+    private CuttableProxy proxy;
+
+    @BeforeAll
+    static void start(@TempDir Path folder) throws Exception {
+        assumeTrue(OneMember.isEtcdInstalled(), "the real etcd is not installed (Debian: etcd-server)");
+        member = OneMember.ofEtcdWithoutV2(folder);
+        member.awaitServing();
+    }
+
+    @AfterAll
+    static void stop() {
+        if (member != null) {
+            member.close();
+        }
+    }
+
+    @BeforeEach
+    void connectThroughProxy() throws IOException {
+        proxy = new CuttableProxy();
+        proxy.connect(member.port());
+        connect(
+                ClusterAccess.of(Endpoint.parseList(proxy.url())),
+                new V3Client(Endpoint.parseList(member.url()), ClientOptions.defaults()));
+    }
+
+    @Test
+    void aKeyHasATtlUntilItIsGone() throws Exception {
+        assertThat(keys.create(Key.of("/a"), Bytes.of("v"), new Ttl.Seconds(2)))
+                .isInstanceOf(WriteOutcome.Applied.class);
+        for (var found = keys.read(Key.of("/a")).node();
+                found.isPresent();
+                found = keys.read(Key.of("/a")).node()) {
+            assertThat(found.get().ttl()).isPresent();
+        }
+    }
+
+    @Test
+    void aDirectoryDeleteIsNotCreditedWithTheDeleteOfAKeyThatItWouldHaveKept() throws Exception {
+        put("/d/1", "v");
+        PlanRun previewed = deletion("/d");
+        put("/d/1", "theirs");
+        proxy.interceptRequests(bytes -> {
+            if (!bytes.contains("/d/") || value("/d/1").isEmpty()) {
+                return CuttableProxy.Fate.FORWARD;
+            }
+            delete("/d/1");
+            return CuttableProxy.Fate.DROP;
+        });
+
+        assertThat(previewed.run(MONITOR).doneCount()).isZero();
+        assertThat(keys.keeper().journal().entries()).isEmpty();
+    }
+
+    @Test
+    void aDelayedRequestThatOvertakesItsRepetitionIsReportedAsApplied() throws Exception {
+        AtomicInteger sent = new AtomicInteger();
+        proxy.interceptRequests(bytes -> {
+            if (bytes.contains("delayed value") && sent.incrementAndGet() == 1) {
+                return CuttableProxy.Fate.DELAY;
+            }
+            if (bytes.contains("delayed value")) {
+                proxy.deliverDelayed();
+                while (value("/a").isEmpty()) {
+                    Thread.onSpinWait();
+                }
+            }
+            return CuttableProxy.Fate.FORWARD;
+        });
+
+        assertThat(task(Activity.WRITE).create(Key.of("/a"), Bytes.of("delayed value"), Ttl.NONE))
+                .isInstanceOf(WriteOutcome.Applied.class);
+        assertThat(sent).hasValue(2);
+        assertThat(read("/a").version()).isOne();
+    }
+
+    @Test
+    void operationsAdaptToTheLimitsOfTheServer(@TempDir Path folder) throws Exception {
+        try (OneMember limited = OneMember.ofEtcdWithoutV2(folder, "--max-txn-ops=64", "--max-request-bytes=100000");
+                Session there = session(ClusterAccess.of(
+                        Endpoint.parseList(limited.awaitServing().url())))) {
+            keys = journaled(there);
+            assertAllDone(run(restore(80, i -> "/d/" + i, 1, _ -> 0)), 80);
+            assertThat(keys.read(Key.of("/d")).node()).isPresent();
+
+            assertAllDone(run(plan(Kind.MOVE, "/d", "/e")), 80);
+            assertAllDone(take(Direction.UNDO), 80);
+            assertAllDone(run(restore(100, i -> "/large/" + i, 40_000, _ -> 0)), 100);
+
+            assertThat(run(restore(1, _ -> "/huge", 3_000_000, _ -> 0)).failures())
+                    .singleElement()
+                    .isInstanceOf(TaskFailure.Failed.class);
+        }
+    }
+
+    @Test
+    void anOperationWithinRaisedLimitsIsOneRevision(@TempDir Path folder) throws Exception {
+        try (OneMember raised = OneMember.ofEtcdWithoutV2(folder, "--max-txn-ops=1000");
+                Session there = session(ClusterAccess.of(
+                        Endpoint.parseList(raised.awaitServing().url())))) {
+            keys = journaled(there);
+
+            run(restore(1000, i -> "/d/" + i, 1, _ -> 0));
+
+            assertThat(read("/d/999").modRevision()).isEqualTo(read("/d/0").modRevision());
+        }
+    }
+
+    @Override
+    AtomicBoolean loseResponseWhen(BooleanSupplier isApplied, Runnable meanwhile) {
+        AtomicBoolean wasLost = new AtomicBoolean();
+        proxy.dropResponseIf(() -> {
+            boolean drops = !wasLost.get() && isApplied.getAsBoolean();
+            if (drops) {
+                wasLost.set(true);
+                meanwhile.run();
+            }
+            return drops;
+        });
+        return wasLost;
+    }
+}

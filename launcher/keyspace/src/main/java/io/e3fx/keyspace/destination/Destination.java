@@ -1,0 +1,53 @@
+package io.e3fx.keyspace.destination;
+
+import io.e3fx.keyspace.task.MutationTask;
+import io.e3fx.keyspace.task.TaskFailure;
+import io.e3fx.launcher.client.EtcdException;
+import io.e3fx.launcher.client.Key;
+import io.e3fx.launcher.client.KeyNode;
+import io.e3fx.launcher.client.KeyRange;
+import io.e3fx.launcher.client.Mutation;
+import io.e3fx.launcher.client.Ttl;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.IntConsumer;
+
+/** The keyspace that a plan writes to, with the restrictions of its API. Reads block. */
+public interface Destination {
+    /**
+     * The current state of a plan's targets.
+     *
+     * @param unreadable the ranges with targets that the user may not read
+     */
+    record Targets(PlanTree tree, List<KeyRange> unreadable) {}
+
+    /**
+     * What a run does with the keys of a plan.
+     *
+     * @param ttl gives the TTL of a source's copy; absent if it has expired
+     */
+    record Puts(List<PlanItem> sent, List<PlanItem> skipped, boolean isMove, Function<KeyNode, Optional<Ttl>> ttl) {}
+
+    /** The writes of one item. */
+    record Step(PlanItem item, Mutation.Group group) {}
+
+    /**
+     * Finds the targets that exist or cannot be written.
+     *
+     * @param tops the paths that contain all targets
+     */
+    Targets read(List<Key> tops, PlanTree wanted) throws EtcdException, InterruptedException;
+
+    /** Counts the keys that a prefix delete would remove. An exception of {@code progress} ends the read. */
+    int count(Key path, IntConsumer progress) throws EtcdException, InterruptedException;
+
+    /** Returns the writes that the directories need in addition to the puts, and reports those that cannot be copied. */
+    List<Step> directorySteps(List<PlanItem> directories, Puts puts, Consumer<TaskFailure> skip);
+
+    /** Why a write was not applied; absent if it has become unnecessary. */
+    default Optional<TaskFailure> failure(Mutation.Step failed, Optional<KeyNode> wanted) {
+        return Optional.of(MutationTask.failure(failed, wanted));
+    }
+}

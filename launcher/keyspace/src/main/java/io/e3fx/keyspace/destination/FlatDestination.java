@@ -1,0 +1,81 @@
+package io.e3fx.keyspace.destination;
+
+import io.e3fx.keyspace.task.TaskFailure;
+import io.e3fx.keyspace.task.TaskFailure.Blocked;
+import io.e3fx.launcher.client.Bytes;
+import io.e3fx.launcher.client.EtcdError;
+import io.e3fx.launcher.client.EtcdException;
+import io.e3fx.launcher.client.Key;
+import io.e3fx.launcher.client.KeyAccess;
+import io.e3fx.launcher.client.KeyNode;
+import io.e3fx.launcher.client.KeyRange;
+import io.e3fx.launcher.client.RefusedException;
+import io.e3fx.launcher.client.Revisions;
+import io.e3fx.launcher.client.Subtree;
+import io.e3fx.launcher.client.TooLargeException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.IntConsumer;
+
+/** A v3 keyspace, in which {@code /a} and {@code /a/b} are unrelated keys. */
+public record FlatDestination(KeyAccess keys, Revisions revisions) implements Destination {
+    /** etcd's default {@code --max-txn-ops}. */
+    private static final int BATCH_KEYS = 128;
+
+    /** The values that a plan replaces stay in memory with it. */
+    private static final long MAX_EXISTING_BYTES = 256L << 20;
+
+    private static final int BAD_REQUEST = 400;
+
+    /** Reads only the targets themselves, however many other keys share their prefixes. */
+    @Override
+    public Targets read(List<Key> tops, PlanTree wanted) throws EtcdException, InterruptedException {
+        List<Key> targets = wanted.keys().stream().map(PlanItem::target).toList();
+        Map<Bytes, KeyNode> existing = new HashMap<>();
+        long bytes = 0;
+        for (int from = 0; from < targets.size(); from += BATCH_KEYS) {
+            for (KeyNode node : keys.readAll(targets.subList(from, Math.min(targets.size(), from + BATCH_KEYS)))) {
+                existing.put(node.key().bytes(), node);
+                bytes += Subtree.valueBytes(node);
+            }
+            if (bytes > MAX_EXISTING_BYTES) {
+                throw new TooLargeException(existing.size());
+            }
+        }
+        List<KeyRange> unreadable = revisions.unreadable().stream()
+                .filter(range -> targets.stream().anyMatch(range::contains))
+                .toList();
+        PlanTree tree = wanted.mapKeys(item -> unreadable.stream().anyMatch(range -> range.contains(item.target()))
+                ? item.blocked(Blocked.Reason.UNREADABLE)
+                : Optional.ofNullable(existing.get(item.target().bytes()))
+                        .map(item::takenBy)
+                        .orElse(item));
+        return new Targets(tree, unreadable);
+    }
+
+    @Override
+    public int count(Key path, IntConsumer progress) throws EtcdException, InterruptedException {
+        return Math.toIntExact(revisions.count(path));
+    }
+
+    /** A prefix needs no write, but cannot keep the TTL of a v2 directory. */
+    @Override
+    public List<Step> directorySteps(List<PlanItem> directories, Puts puts, Consumer<TaskFailure> skip) {
+        directories.stream()
+                .filter(item -> item.source().expires())
+                .map(item -> puts.ttl().apply(item.source()).isPresent()
+                        ? ttlUnsupported(item.target())
+                        : new TaskFailure.RanOut(item.source().key()))
+                .forEach(skip);
+        return List.of();
+    }
+
+    public static TaskFailure ttlUnsupported(Key directory) {
+        String message = "the v3 API supports a TTL only on keys, not on the directory " + directory;
+        return new TaskFailure.Failed(
+                directory, new RefusedException(EtcdError.of(EtcdException.Reason.REJECTED, BAD_REQUEST, message)));
+    }
+}

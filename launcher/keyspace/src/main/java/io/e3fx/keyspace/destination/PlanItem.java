@@ -1,0 +1,46 @@
+package io.e3fx.keyspace.destination;
+
+import io.e3fx.keyspace.task.TaskFailure.Blocked;
+import io.e3fx.launcher.client.Key;
+import io.e3fx.launcher.client.KeyNode;
+import java.util.Optional;
+
+/**
+ * One row of a plan. Immutable.
+ *
+ * @param existing the conflicting key at the target, if any
+ * @param obstacle why the item is blocked, if it is
+ */
+public record PlanItem(
+        KeyNode source, Key target, Place place, Optional<KeyNode> existing, Optional<Blocked> obstacle) {
+    /** The current state of a target. */
+    public enum Place {
+        /** The target does not exist. */
+        FREE,
+        /** An existing directory, into which the source directory is merged. */
+        MERGED,
+        /** A key with the same value, and with the same lease or no TTL: there is nothing to copy. */
+        SAME,
+        /** An existing key; the user decides whether to overwrite it. */
+        TAKEN,
+        /** The target cannot be written; see {@link PlanItem#obstacle}. */
+        BLOCKED
+    }
+
+    public PlanItem(KeyNode source, Key target, Place place) {
+        this(source, target, place, Optional.empty(), Optional.empty());
+    }
+
+    public PlanItem takenBy(KeyNode current) {
+        return new PlanItem(source, target, Place.TAKEN, Optional.of(current), Optional.empty());
+    }
+
+    public PlanItem blocked(Blocked.Reason reason) {
+        return blocked(reason, target);
+    }
+
+    public PlanItem blocked(Blocked.Reason reason, Key cause) {
+        return new PlanItem(
+                source, target, Place.BLOCKED, Optional.empty(), Optional.of(new Blocked(target, reason, cause)));
+    }
+}

@@ -1,0 +1,232 @@
+package io.e3fx.keyspace.formats;
+
+import de.siegmar.fastcsv.reader.AbstractBaseCsvCallbackHandler;
+import de.siegmar.fastcsv.reader.CsvParseException;
+import de.siegmar.fastcsv.reader.CsvReader;
+import de.siegmar.fastcsv.reader.FieldMismatchStrategy;
+import io.e3fx.keyspace.formats.UnfitFileException.Fault;
+import io.e3fx.launcher.client.Bytes;
+import java.io.IOException;
+import java.io.Writer;
+import java.math.BigDecimal;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Reads and writes keys as CSV: a header row, then one row per key. A cell that a spreadsheet would treat as a formula
+ * gets a leading apostrophe, which is removed on import. Binary values are base64-encoded and marked in the encoding
+ * column. Stateless.
+ */
+final class CsvFile {
+
+    private static final String BYTE_ORDER_MARK = "\uFEFF";
+    private static final String BASE64 = "base64";
+
+    /** If the header row has a space after each separator, such a space is not part of a cell. */
+    private static final List<String> SEPARATORS = List.of(", ", ",", "; ", ";", "\t");
+
+    /** Matches a formula, including one that is already escaped with leading apostrophes. */
+    private static final Pattern FORMULA =
+            Pattern.compile("'*+[=+\\-@\\t\\r\uFF1D\uFF0B\uFF0D\uFF20].*", Pattern.DOTALL);
+
+    private static final Pattern NO_CELL = Pattern.compile("[\\x00-\\x08\\x0B\\x0C\\x0E-\\x1F]");
+
+    /** The longest lease that etcd grants. */
+    private static final long MAX_TTL_SECONDS = 9_000_000_000L;
+
+    private CsvFile() {}
+
+    /** Starts with a byte-order mark, without which spreadsheets do not detect UTF-8. */
+    static void write(Iterable<FileEntry> entries, Writer out) throws IOException {
+        out.append(BYTE_ORDER_MARK).append("key,value,ttl,encoding\n");
+        for (FileEntry entry : entries) {
+            boolean isPacked = !entry.value().isText()
+                    || NO_CELL.matcher(entry.value().text()).find();
+            String value = isPacked ? entry.value().base64() : entry.value().text();
+            out.append(cell(entry.name().text()))
+                    .append(',')
+                    .append(cell(value))
+                    .append(',')
+                    .append(entry.ttl()
+                            .map(ttl -> String.valueOf(ttl.toSeconds()))
+                            .orElse(""))
+                    .append(',')
+                    .append(isPacked ? BASE64 : "")
+                    .append('\n');
+        }
+    }
+
+    private static String cell(String text) {
+        String safe = FORMULA.matcher(text).matches() ? "'" + text : text;
+        return '"' + safe.replace("\"", "\"\"") + '"';
+    }
+
+    private static String text(String cell) {
+        return cell.startsWith("'") && FORMULA.matcher(cell).matches() ? cell.substring(1) : cell;
+    }
+
+    /**
+     * Reads a table whose header has at least the columns {@code key} and {@code value}. Ignores rows above the header.
+     */
+    static FileContents read(String text) throws UnfitFileException {
+        List<Row> rows = rows(text, separator(text).orElseThrow(() -> new UnfitFileException(Fault.NO_COLUMNS)));
+        for (int i = 0; i < rows.size(); i++) {
+            List<String> names =
+                    rows.get(i).cells().stream().map(CsvFile::column).toList();
+            if (areColumns(names)) {
+                return read(names, rows.subList(i + 1, rows.size()));
+            }
+        }
+        throw new UnfitFileException(Fault.NO_COLUMNS);
+    }
+
+    static boolean hasHeader(String text) {
+        return separator(text).isPresent();
+    }
+
+    /** The separator of the header row, if there is one. */
+    private static Optional<String> separator(String text) {
+        for (String line : (Iterable<String>) text.lines()::iterator) {
+            for (String separator : SEPARATORS) {
+                String[] cells = line.replace("\"", "").split(separator, -1);
+                if (areColumns(Stream.of(cells).map(CsvFile::column).toList())) {
+                    return Optional.of(separator);
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static String column(String cell) {
+        return cell.strip().toLowerCase(Locale.ROOT);
+    }
+
+    private static boolean areColumns(List<String> names) {
+        return names.contains("key") && names.contains("value");
+    }
+
+    private static FileContents read(List<String> names, List<Row> rows) throws UnfitFileException {
+        EntryCollector entries = new EntryCollector();
+        for (Row row : rows) {
+            String name = text(row.cell(names.indexOf("key")));
+            boolean isQuotedKey = row.isQuotedKey(names.indexOf("key"));
+            if (!isQuotedKey && row.cells().stream().allMatch(String::isBlank)) {
+                continue;
+            }
+            int count = row.cells().size();
+            boolean hasMore = count > names.size()
+                    && !row.cells().subList(names.size(), count).stream().allMatch(String::isBlank);
+            if ((name.isEmpty() && !isQuotedKey) || hasMore || count <= names.indexOf("value")) {
+                throw new UnfitFileException(Fault.CELLS, row.line());
+            }
+            Bytes value = value(row, text(row.cell(names.indexOf("value"))), row.cell(names.indexOf("encoding")));
+            entries.add(
+                    new FileEntry(
+                            Bytes.of(name),
+                            value,
+                            time(row, row.cell(names.indexOf("ttl")).strip())),
+                    row.line());
+        }
+        return entries.contents();
+    }
+
+    private static Bytes value(Row row, String cell, String encoding) throws UnfitFileException {
+        return switch (column(encoding)) {
+            case BASE64 -> JsonFile.base64(cell, row.line());
+            case "", "text", "utf-8", "utf8" -> Bytes.of(cell);
+            default -> throw new UnfitFileException(Fault.VALUE_ENCODING, row.line(), encoding);
+        };
+    }
+
+    private static Optional<Duration> time(Row row, String cell) throws UnfitFileException {
+        if (cell.isEmpty()) {
+            return Optional.empty();
+        }
+        try {
+            // Spreadsheets may write 60 as 60.0 or 6E+01.
+            long seconds = new BigDecimal(cell).longValueExact();
+            if (seconds > 0 && seconds <= MAX_TTL_SECONDS) {
+                return Optional.of(Duration.ofSeconds(seconds));
+            }
+        } catch (ArithmeticException | NumberFormatException _) {
+            // Reported below.
+        }
+        throw new UnfitFileException(Fault.TIME, row.line(), cell);
+    }
+
+    /** A table row, which may span several lines of text. */
+    private record Row(int line, List<String> cells, List<Integer> quotedColumns) {
+        String cell(int column) {
+            return column >= 0 && column < cells.size() ? cells.get(column) : "";
+        }
+
+        /**
+         * Quotes make even a blank cell a key, as in our export, where the key that equals the prefix has an empty name. An
+         * empty cell does not count in a row that quotes every cell.
+         */
+        boolean isQuotedKey(int column) {
+            return quotedColumns.contains(column) && (!cell(column).isEmpty() || quotedColumns.size() < cells.size());
+        }
+    }
+
+    private static List<Row> rows(String text, String separator) throws UnfitFileException {
+        RowHandler handler = new RowHandler(separator.length() > 1);
+        List<Row> rows;
+        try {
+            rows = CsvReader.builder()
+                    .fieldSeparator(separator.charAt(0))
+                    .trimWhitespacesAroundQuotes(handler.isSpaced)
+                    .allowExtraCharsAfterClosingQuote(false)
+                    .skipEmptyLines(false)
+                    .extraFieldStrategy(FieldMismatchStrategy.IGNORE)
+                    .missingFieldStrategy(FieldMismatchStrategy.IGNORE)
+                    .maxBufferSize(Integer.MAX_VALUE)
+                    .build(handler, text + "\n\n")
+                    .stream()
+                    .toList();
+        } catch (CsvParseException _) {
+            throw new UnfitFileException(Fault.UNCLOSED, handler.buildRecord().line());
+        }
+        // FastCSV accepts a quote that is never closed. Its cell then contains the empty line that was appended.
+        Row last = rows.getLast();
+        int open = last.cells().size() - 1;
+        if (!last.cell(open).isEmpty()) {
+            String before = String.join(",", last.cells().subList(0, open)) + ",";
+            throw new UnfitFileException(
+                    Fault.UNCLOSED, last.line() + (int) before.lines().count() - 1);
+        }
+        return rows;
+    }
+
+    private static final class RowHandler extends AbstractBaseCsvCallbackHandler<Row> {
+        private final boolean isSpaced;
+        private final List<String> cells = new ArrayList<>();
+        private final List<Integer> quotedColumns = new ArrayList<>();
+
+        RowHandler(boolean isSpaced) {
+            this.isSpaced = isSpaced;
+        }
+
+        @Override
+        protected void handleField(int index, char[] buffer, int offset, int length, boolean isQuoted) {
+            String cell = new String(buffer, offset, length);
+            cells.add(isSpaced && index > 0 && !isQuoted && cell.startsWith(" ") ? cell.substring(1) : cell);
+            if (isQuoted) {
+                quotedColumns.add(index);
+            }
+        }
+
+        @Override
+        protected Row buildRecord() {
+            Row row = new Row((int) getStartingLineNumber(), List.copyOf(cells), List.copyOf(quotedColumns));
+            cells.clear();
+            quotedColumns.clear();
+            return row;
+        }
+    }
+}

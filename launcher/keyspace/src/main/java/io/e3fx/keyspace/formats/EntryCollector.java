@@ -1,0 +1,35 @@
+package io.e3fx.keyspace.formats;
+
+import io.e3fx.keyspace.formats.UnfitFileException.Fault;
+import io.e3fx.launcher.client.Bytes;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/** Collects the entries of a file, rejecting duplicate names and entries beyond the limit. Confined to one thread. */
+final class EntryCollector {
+
+    private final List<FileEntry> entries = new ArrayList<>();
+    private final Set<Bytes> names = new HashSet<>();
+    private final Losses.Collector losses = new Losses.Collector();
+
+    /** Adds the entry that starts in this line; the entries of a folder have line 0. */
+    void add(FileEntry entry, int line) throws UnfitFileException {
+        if (!names.add(entry.name())) {
+            throw new UnfitFileException(Fault.TWICE, entry.name().toString(), line);
+        }
+        if (entries.size() == FileLimits.MOST_KEYS) {
+            throw new UnfitFileException(Fault.TOO_MANY, FileLimits.MOST_KEYS);
+        }
+        entries.add(entry);
+    }
+
+    void lose(Loss loss, String name) {
+        losses.add(loss, name);
+    }
+
+    FileContents contents() {
+        return new FileContents(entries, losses.losses());
+    }
+}

@@ -1,0 +1,137 @@
+package io.e3fx.keyspace.formats;
+
+import io.e3fx.files.AtomicFile;
+import io.e3fx.files.Folders;
+import java.io.BufferedWriter;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.io.OutputStreamWriter;
+import java.io.StringWriter;
+import java.io.Writer;
+import java.nio.channels.ClosedChannelException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.util.Iterator;
+import java.util.function.BooleanSupplier;
+import java.util.function.IntConsumer;
+import tools.jackson.core.exc.JacksonIOException;
+
+/**
+ * Keys that have been adapted to a format and are ready to be written. Thread-safe.
+ *
+ * @param entries the entries in output order
+ */
+public record Export(FileFormat format, char separator, Spool entries, int keyCount, Losses losses)
+        implements AutoCloseable {
+
+    private static final int MAX_PREVIEW_CHARACTERS = 2_000;
+
+    /** The beginning of the file, without its byte-order mark. */
+    public String preview() throws IOException {
+        StringWriter out = new StringWriter();
+        // One character may be the byte-order mark.
+        write(out, () -> out.getBuffer().length() > MAX_PREVIEW_CHARACTERS + 1, _ -> {});
+        String text = out.toString().replaceFirst("^\uFEFF", "");
+        return text.length() > MAX_PREVIEW_CHARACTERS ? text.substring(0, MAX_PREVIEW_CHARACTERS) + "\u2026" : text;
+    }
+
+    /**
+     * Writes beside the target and renames the result, so a failure or an interruption leaves the target as it was. Only
+     * its owner can read the result.
+     *
+     * @param place a file, which is replaced, or a folder, which must not exist
+     * @param progress receives the number of keys so far
+     */
+    public void write(Path place, IntConsumer progress) throws IOException {
+        Path target = place.toAbsolutePath();
+        if (format == FileFormat.FOLDER) {
+            writeFolder(target, progress);
+            return;
+        }
+        try (AtomicFile file = AtomicFile.open(target)) {
+            try (Writer out =
+                    new BufferedWriter(new OutputStreamWriter(file.out(), StandardCharsets.UTF_8.newEncoder()))) {
+                write(out, Thread.currentThread()::isInterrupted, progress);
+            }
+            checkInterruption();
+            file.commit();
+        } catch (JacksonIOException e) {
+            checkInterruption();
+            throw e.getCause();
+        } catch (ClosedChannelException e) {
+            checkInterruption();
+            throw e;
+        }
+    }
+
+    private void writeFolder(Path target, IntConsumer progress) throws IOException {
+        if (Files.exists(target, LinkOption.NOFOLLOW_LINKS)) {
+            throw new FileAlreadyExistsException(target.toString());
+        }
+        Path temporary = Files.createTempDirectory(target.getParent(), ".export");
+        try {
+            for (FileEntry entry : until(Thread.currentThread()::isInterrupted, progress)) {
+                Path file = temporary.resolve(entry.name().text().replace(separator, '/'));
+                Folders.writePrivate(file, entry.value().toArray());
+            }
+            checkInterruption();
+            AtomicFile.rename(temporary, target);
+        } catch (ClosedChannelException e) {
+            checkInterruption();
+            throw e;
+        } finally {
+            Folders.delete(temporary);
+        }
+    }
+
+    /** Writes the file's text, or the file names for a folder. Stops early once {@code isEnough} returns true. */
+    void write(Writer out, BooleanSupplier isEnough, IntConsumer progress) throws IOException {
+        Iterable<FileEntry> some = until(isEnough, progress);
+        switch (format) {
+            case NESTED_JSON -> JsonFile.writeNested(some, separator, out);
+            case FLAT_JSON -> JsonFile.writeFlat(some, out);
+            case ETCDCTL -> JsonFile.writeEtcdctl(some, out);
+            case YAML -> YamlFile.write(some, separator, out);
+            case ENV -> EnvFile.write(some, out);
+            case PROPERTIES -> PropertiesFile.write(some, out);
+            case CSV -> CsvFile.write(some, out);
+            case FOLDER -> {
+                for (FileEntry entry : some) {
+                    out.append(entry.name().text()).append('\n');
+                }
+            }
+        }
+    }
+
+    private Iterable<FileEntry> until(BooleanSupplier isEnough, IntConsumer progress) {
+        return () -> new Iterator<>() {
+            private final Iterator<Spool.Item> items = entries.iterator();
+            private int count;
+
+            @Override
+            public boolean hasNext() {
+                return !isEnough.getAsBoolean() && items.hasNext();
+            }
+
+            @Override
+            public FileEntry next() {
+                progress.accept(++count);
+                return items.next().entry();
+            }
+        };
+    }
+
+    private static void checkInterruption() throws InterruptedIOException {
+        if (Thread.currentThread().isInterrupted()) {
+            throw new InterruptedIOException();
+        }
+    }
+
+    @Override
+    public void close() {
+        entries.close();
+    }
+}

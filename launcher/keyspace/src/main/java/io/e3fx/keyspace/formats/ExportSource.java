@@ -1,0 +1,167 @@
+package io.e3fx.keyspace.formats;
+
+import io.e3fx.keyspace.formats.FileContents.Naming;
+import io.e3fx.launcher.client.Bytes;
+import io.e3fx.launcher.client.EtcdException;
+import io.e3fx.launcher.client.Key;
+import io.e3fx.launcher.client.KeyAccess;
+import io.e3fx.launcher.client.KeyNode;
+import io.e3fx.launcher.client.LostBytes;
+import io.e3fx.launcher.client.Scan;
+import java.nio.ByteBuffer;
+import java.util.BitSet;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.function.Consumer;
+import java.util.function.IntConsumer;
+
+/**
+ * The keys of an export, read from the cluster once for all formats. Files list the keys of a directory first, then its
+ * subdirectories from last to first; keep that order, so that exports stay comparable between releases. One thread fills
+ * it; after that any thread may read.
+ */
+public final class ExportSource implements Scan.Sink, AutoCloseable {
+
+    /** Added to the rank of a directory's own key, which comes after its other keys. */
+    private static final long OWN_RANK = 1L << Integer.SIZE;
+
+    private final List<Key> selection;
+    private final char separator;
+    private final boolean arrivesInKeyOrder;
+    private final IntConsumer progress;
+    private final Spool spool = new Spool();
+    private final BitSet discarded = new BitSet(0);
+    private Losses.Collector losses = new Losses.Collector();
+    private Losses markedLosses = Losses.NONE;
+    private int markedCount;
+    private int count;
+    private int selected;
+    private boolean isOneKey;
+    private boolean haveLeadingSeparator = true;
+
+    /**
+     * Creates an empty source.
+     *
+     * @param selection non-overlapping keys and directories, in the order in which they are read
+     * @param arrivesInKeyOrder false if the keys already arrive in output order
+     * @param progress receives the number of keys so far
+     */
+    public ExportSource(List<Key> selection, char separator, boolean arrivesInKeyOrder, IntConsumer progress) {
+        this.selection = selection;
+        this.separator = separator;
+        this.arrivesInKeyOrder = arrivesInKeyOrder;
+        this.progress = progress;
+    }
+
+    /** Fills this source, and returns the revision of its keys if the store has revisions. Blocks. */
+    public OptionalLong read(KeyAccess keys) throws EtcdException, InterruptedException {
+        Scan.Coverage coverage = keys.scan(Scan.atOneRevision(selection), this);
+        coverage.unreadable().forEach(range -> losses.add(Loss.UNREADABLE, range.toString()));
+        return coverage.revision();
+    }
+
+    @Override
+    public void entry(KeyNode node) {
+
+        Key key = node.key();
+        if (node.isDirectoryMarker()) {
+            losses.add(Loss.MARKER, key.toString());
+            return;
+        }
+        Bytes value = node.value().orElse(Bytes.EMPTY);
+        if (LostBytes.areIn(value)) {
+            losses.add(Loss.DAMAGED, key.toString());
+        }
+        if (node.expires() && node.remainingTtl().isEmpty()) {
+            losses.add(Loss.TIME, key.toString());
+        }
+        isOneKey = key.equals(selection.getFirst());
+        haveLeadingSeparator &= key.bytes().indexOf(separator, 0) == 0;
+        spool.add(
+                arrivesInKeyOrder ? order(key) : Bytes.EMPTY,
+                count + (key.isOwn() ? OWN_RANK : 0),
+                new FileEntry(key.bytes(), value, node.remainingTtl()));
+        progress.accept(++count);
+    }
+
+    /** Inverted bytes sort siblings in reverse, and still sort a directory before its subdirectories. */
+    private Bytes order(Key key) {
+        while (selected < selection.size() - 1 && !key.isAtOrBelow(selection.get(selected))) {
+            selected++;
+        }
+        byte[] prefix = key.parent().prefix().toArray();
+        ByteBuffer order = ByteBuffer.allocate(Integer.BYTES + prefix.length).putInt(selected);
+        for (byte b : prefix) {
+            order.put((byte) ~b);
+        }
+        return Bytes.of(order.array());
+    }
+
+    @Override
+    public void subdirectory(KeyNode directory) {}
+
+    @Override
+    public void listed(KeyNode node, boolean isEmpty) {
+        if (isEmpty || node.expires()) {
+            losses.add(isEmpty ? Loss.EMPTY_DIRECTORY : Loss.TIME, node.key().toString());
+        }
+    }
+
+    @Override
+    public void pageEnded(Scan.Page page) {
+        markedCount = count;
+        markedLosses = losses.losses();
+    }
+
+    @Override
+    public void pageDiscarded() {
+        discarded.set(markedCount, count);
+        losses = new Losses.Collector(markedLosses);
+    }
+
+    /** Returns the losses that apply to every format. */
+    Losses losses() {
+        return losses.losses();
+    }
+
+    /**
+     * Visits the entries in output order.
+     *
+     * @param unnamed receives the keys that have no name relative to the exported directory
+     */
+    void forEach(Naming naming, Consumer<FileEntry> named, Consumer<Bytes> unnamed) {
+        Bytes prefix = naming == Naming.WHOLE ? Bytes.EMPTY : prefix();
+        for (Spool.Item item : spool) {
+            Bytes key = item.entry().name();
+            if (discarded.get((int) item.rank())) {
+                continue;
+            }
+            if (key.startsWith(prefix)) {
+                named.accept(item.entry().called(key.slice(prefix.size(), key.size())));
+            } else {
+                unnamed.accept(key);
+            }
+        }
+    }
+
+    /** In the root, the leading separator is dropped only if all keys have it. */
+    private Bytes prefix() {
+        Key directory = selection.size() == 1 && !isOneKey ? selection.getFirst() : commonDirectory();
+        return directory.isRoot() && haveLeadingSeparator ? Bytes.of(String.valueOf(separator)) : directory.prefix();
+    }
+
+    private Key commonDirectory() {
+        Key directory = selection.getFirst().parent();
+        for (Key key : selection) {
+            while (!key.isAtOrBelow(directory)) {
+                directory = directory.parent();
+            }
+        }
+        return directory;
+    }
+
+    @Override
+    public void close() {
+        spool.close();
+    }
+}

@@ -1,0 +1,28 @@
+package io.e3fx.keyspace.formats;
+
+import io.e3fx.launcher.client.Bytes;
+import java.time.Duration;
+import java.util.Optional;
+
+/**
+ * A key as stored in a file. Immutable.
+ *
+ * @param name the path relative to the exported directory, using the cluster's separator
+ * @param ttl absent if the key does not expire
+ */
+public record FileEntry(Bytes name, Bytes value, Optional<Duration> ttl) {
+
+    /** Creates an entry without a TTL. */
+    FileEntry(Bytes name, Bytes value) {
+        this(name, value, Optional.empty());
+    }
+
+    /** Creates a text entry without a TTL. */
+    FileEntry(String name, String value) {
+        this(Bytes.of(name), Bytes.of(value));
+    }
+
+    FileEntry called(Bytes other) {
+        return new FileEntry(other, value, ttl);
+    }
+}

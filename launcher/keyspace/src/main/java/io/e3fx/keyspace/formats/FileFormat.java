@@ -1,0 +1,43 @@
+package io.e3fx.keyspace.formats;
+
+/** The export formats. */
+public enum FileFormat {
+    /** Directories are nested objects. */
+    NESTED_JSON("json"),
+    /** A single object with one property per key path. */
+    FLAT_JSON("json"),
+    YAML("yaml"),
+    ENV("env"),
+    PROPERTIES("properties"),
+    CSV("csv"),
+    /** The output format of {@code etcdctl get --prefix -w json}. */
+    ETCDCTL("json"),
+    /** A file for each key. */
+    FOLDER("");
+
+    private final String extension;
+
+    FileFormat(String extension) {
+        this.extension = extension;
+    }
+
+    /** Returns the file extension without the dot; empty for a folder. */
+    public String extension() {
+        return extension;
+    }
+
+    /** Whether the format preserves TTLs. */
+    boolean hasTimes() {
+        return this == CSV;
+    }
+
+    /** Whether the format supports binary values. */
+    boolean hasBytes() {
+        return this == YAML || this == CSV || this == ETCDCTL || this == FOLDER;
+    }
+
+    /** Whether the format is hierarchical, so that a name cannot be both a key and a directory. */
+    boolean isTree() {
+        return this == NESTED_JSON || this == YAML || this == FOLDER;
+    }
+}

@@ -1,0 +1,206 @@
+package io.e3fx.keyspace.formats;
+
+import io.e3fx.keyspace.formats.UnfitFileException.Fault;
+import io.e3fx.keyspace.syntax.Format;
+import io.e3fx.launcher.client.Bytes;
+import java.io.Writer;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.ObjectWriteContext;
+import tools.jackson.core.PrettyPrinter;
+import tools.jackson.core.StreamReadConstraints;
+import tools.jackson.core.json.JsonFactory;
+import tools.jackson.core.util.DefaultIndenter;
+import tools.jackson.core.util.DefaultPrettyPrinter;
+import tools.jackson.core.util.Separators;
+
+/** Reads and writes keys as nested JSON, flat JSON, or the output of {@code etcdctl get -w json}. Stateless. */
+final class JsonFile {
+
+    private static final JsonFactory FACTORY = JsonFactory.builder()
+            .streamReadConstraints(StreamReadConstraints.builder()
+                    .maxStringLength(FileLimits.MOST_CHARACTERS)
+                    .maxNameLength(FileLimits.MOST_CHARACTERS)
+                    .build())
+            .build();
+
+    private JsonFile() {}
+
+    static void writeNested(Iterable<FileEntry> entries, char separator, Writer text) {
+        writeObject(text, out -> new Nested(out).write(entries, separator));
+    }
+
+    static void writeFlat(Iterable<FileEntry> entries, Writer text) {
+        writeObject(
+                text,
+                out -> entries.forEach(entry -> out.writeStringProperty(
+                        entry.name().text(), entry.value().text())));
+    }
+
+    static void writeEtcdctl(Iterable<FileEntry> entries, Writer text) {
+        writeObject(text, out -> {
+            int count = 0;
+            out.writeArrayPropertyStart("kvs");
+            for (FileEntry entry : entries) {
+                out.writeStartObject();
+                out.writeStringProperty("key", entry.name().base64());
+                out.writeStringProperty("value", entry.value().base64());
+                out.writeEndObject();
+                count++;
+            }
+            out.writeEndArray();
+            out.writeNumberProperty("count", count);
+        });
+    }
+
+    private static void writeObject(Writer text, Consumer<JsonGenerator> properties) {
+        ObjectWriteContext indented = new ObjectWriteContext.Base() {
+            @Override
+            public PrettyPrinter getPrettyPrinter() {
+                DefaultIndenter lines = new DefaultIndenter("  ", "\n");
+                return new DefaultPrettyPrinter(Separators.createDefaultInstance()
+                                .withObjectNameValueSpacing(Separators.Spacing.AFTER)
+                                .withObjectEmptySeparator("")
+                                .withArrayEmptySeparator(""))
+                        .withObjectIndenter(lines)
+                        .withArrayIndenter(lines);
+            }
+        };
+        try (JsonGenerator out = FACTORY.createGenerator(indented, text)) {
+            out.writeStartObject();
+            properties.accept(out);
+            out.writeEndObject();
+            out.writeRaw('\n');
+        }
+    }
+
+    private record Nested(JsonGenerator out) implements NestedWriter {
+        @Override
+        public void startDirectory(String name) {
+            out.writeObjectPropertyStart(name);
+        }
+
+        @Override
+        public void key(String name, Bytes value) {
+            out.writeStringProperty(name, value.text());
+        }
+
+        @Override
+        public void endDirectory() {
+            out.writeEndObject();
+        }
+    }
+
+    /** Reads any of the three JSON formats. Numbers and booleans keep their original text. */
+    static FileContents read(String text, char separator) throws UnfitFileException {
+        UserFiles.checkSyntax(Format.JSON, text);
+        try (JsonParser outline = FACTORY.createParser(ObjectReadContext.empty(), text);
+                JsonParser in = FACTORY.createParser(ObjectReadContext.empty(), text)) {
+            in.nextToken();
+            return switch (JsonShape.of(outline)) {
+                case KEYS -> readKeys(in, separator);
+                case ETCDCTL -> readRange(in);
+                case V2_RESPONSE -> throw new UnfitFileException(Fault.V2_RESPONSE);
+                case CONSUL -> throw new UnfitFileException(Fault.CONSUL);
+                case OTHER -> throw new UnfitFileException(Fault.NO_NAMES);
+            };
+        }
+    }
+
+    private static FileContents readKeys(JsonParser in, char separator) throws UnfitFileException {
+        EntryCollector entries = new EntryCollector();
+        while (in.nextValue() != JsonToken.END_OBJECT) {
+            readValue(in, in.currentName(), separator, entries);
+        }
+        return entries.contents();
+    }
+
+    private static void readValue(JsonParser in, String name, char separator, EntryCollector entries)
+            throws UnfitFileException {
+        switch (in.currentToken()) {
+            case START_OBJECT -> {
+                boolean isEmpty = true;
+                while (in.nextToken() == JsonToken.PROPERTY_NAME) {
+                    isEmpty = false;
+                    String child = name + separator + in.currentName();
+                    in.nextToken();
+                    readValue(in, child, separator, entries);
+                }
+                if (isEmpty) {
+                    entries.lose(Loss.EMPTY_DIRECTORY, name);
+                }
+            }
+            case START_ARRAY -> {
+                in.skipChildren();
+                entries.lose(Loss.LIST, name);
+            }
+            case VALUE_NULL -> entries.lose(Loss.NO_VALUE, name);
+            default -> entries.add(new FileEntry(name, in.getString()), line(in));
+        }
+    }
+
+    private static FileContents readRange(JsonParser in) throws UnfitFileException {
+        EntryCollector entries = new EntryCollector();
+        int count = 0;
+        while (in.nextValue() != JsonToken.END_OBJECT) {
+            switch (in.currentName()) {
+                case "kvs" -> {
+                    while (in.nextToken() != JsonToken.END_ARRAY) {
+                        readKeyValue(in, entries);
+                    }
+                }
+                case "count" -> count = in.getValueAsInt();
+                default -> in.skipChildren();
+            }
+        }
+        FileContents read = entries.contents();
+        int size = read.entries().size();
+        Losses partial = count > size
+                ? new Losses(Map.of(Loss.PARTIAL, List.of(String.valueOf(size))), Map.of(Loss.PARTIAL, count))
+                : Losses.NONE;
+        return new FileContents(
+                read.entries(), FileContents.Naming.WHOLE, read.losses().and(partial));
+    }
+
+    private static void readKeyValue(JsonParser in, EntryCollector entries) throws UnfitFileException {
+        int line = line(in);
+        Bytes key = Bytes.EMPTY;
+        Bytes value = Bytes.EMPTY;
+        boolean hasLease = false;
+        while (in.nextValue() != JsonToken.END_OBJECT) {
+            // jq prints null for a field that etcd omits.
+            String text = in.currentToken() == JsonToken.VALUE_NULL ? "" : in.getString();
+            switch (in.currentName()) {
+                case "key" -> key = base64(text, line(in));
+                case "value" -> value = base64(text, line(in));
+                case "lease" -> hasLease = !text.isEmpty() && !text.equals("0");
+                default -> {}
+            }
+        }
+        if (key.isEmpty()) {
+            throw new UnfitFileException(Fault.NO_NAME, line);
+        }
+        entries.add(new FileEntry(key, value), line);
+        if (hasLease) {
+            entries.lose(Loss.TIME, key.toString());
+        }
+    }
+
+    private static int line(JsonParser in) {
+        return in.currentTokenLocation().getLineNr();
+    }
+
+    /** Decodes base64, which may be wrapped over several lines. */
+    static Bytes base64(String text, int line) throws UnfitFileException {
+        try {
+            return Bytes.ofBase64(text.replaceAll("\\s", ""));
+        } catch (IllegalArgumentException _) {
+            throw new UnfitFileException(Fault.BASE64, line);
+        }
+    }
+}

@@ -1,0 +1,75 @@
+package io.e3fx.keyspace.formats;
+
+import java.util.HashSet;
+import java.util.Set;
+import java.util.regex.Pattern;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+
+/**
+ * The kind of a JSON document, detected from its whole structure. Our nested and flat exports contain only objects and
+ * strings, and every other kind requires an array, a number or a boolean. The exception is an empty response of the JSON
+ * gateway, which has only strings and is recognized by its complete header.
+ */
+enum JsonShape {
+    /** An object whose names are keys. */
+    KEYS,
+    /** A v3 range response, as etcdctl and the JSON gateway print it. */
+    ETCDCTL,
+    V2_RESPONSE,
+    CONSUL,
+    /** Any other array, or a scalar. */
+    OTHER;
+
+    private static final int MAX_DEPTH = 3;
+
+    private static final Pattern ETCDCTL_PATH = Pattern.compile("(/header|/kvs/\\*)?:object|/kvs:array"
+            + "|/(count|more|header/(cluster_id|member_id|revision|raft_term)"
+            + "|kvs/\\*/(key|value|lease|version|create_revision|mod_revision)):(string|literal)");
+
+    private static final Pattern V2_PATH = Pattern.compile(":object|/action:string|/(node|prevNode)(:object|/.*)");
+
+    private static final Set<String> GATEWAY_HEADER =
+            Set.of("/header/cluster_id:string", "/header/member_id:string", "/header/revision:string");
+
+    /** Consumes a valid document. */
+    static JsonShape of(JsonParser in) {
+        Set<String> paths = new HashSet<>();
+        in.nextToken();
+        collect(in, "", 0, paths);
+        if (paths.stream().allMatch(ETCDCTL_PATH.asMatchPredicate())
+                && (paths.contains("/kvs:array")
+                        || paths.contains("/header/revision:literal")
+                        || paths.containsAll(GATEWAY_HEADER))) {
+            return ETCDCTL;
+        }
+        if (paths.stream().allMatch(V2_PATH.asMatchPredicate())
+                && paths.contains("/action:string")
+                && (paths.contains("/node/dir:literal") || paths.contains("/node/modifiedIndex:literal"))) {
+            return V2_RESPONSE;
+        }
+        if (paths.containsAll(Set.of(":array", "/*/key:string", "/*/flags:literal"))) {
+            return CONSUL;
+        }
+        return paths.contains(":object") ? KEYS : OTHER;
+    }
+
+    /** Adds the path and type of the current value and its descendants, such as {@code /kvs:array}. */
+    private static void collect(JsonParser in, String path, int depth, Set<String> paths) {
+        JsonToken token = in.currentToken();
+        paths.add(path
+                + switch (token) {
+                    case START_OBJECT -> ":object";
+                    case START_ARRAY -> ":array";
+                    case VALUE_STRING -> ":string";
+                    default -> ":literal";
+                });
+        if (!token.isStructStart() || depth == MAX_DEPTH) {
+            in.skipChildren();
+            return;
+        }
+        while (!in.nextValue().isStructEnd()) {
+            collect(in, path + '/' + (token == JsonToken.START_ARRAY ? "*" : in.currentName()), depth + 1, paths);
+        }
+    }
+}

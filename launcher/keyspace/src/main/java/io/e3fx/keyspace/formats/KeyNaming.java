@@ -1,0 +1,105 @@
+package io.e3fx.keyspace.formats;
+
+import io.e3fx.launcher.client.Bytes;
+import io.e3fx.launcher.client.Key;
+import io.e3fx.launcher.client.KeyNode;
+import io.e3fx.launcher.client.Subtree;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/** Turns the entries of a file into keys of a cluster. Immutable. */
+public record KeyNaming(boolean hasTextPaths, char separator) {
+
+    /**
+     * Returns the key prefix for a directory as the user typed it. With blank input, keys keep their names from the
+     * file.
+     */
+    public Bytes prefix(String typed) {
+        String name = hasTextPaths ? ("/" + typed.strip()).replaceAll("/+", "/") : typed.strip();
+        return Bytes.parse(name.isEmpty() || name.charAt(name.length() - 1) == separator ? name : name + separator);
+    }
+
+    /** The directory with this prefix. */
+    public Key top(Bytes prefix) {
+        return Key.of(prefix.slice(0, Math.max(0, prefix.size() - 1)), separator);
+    }
+
+    /**
+     * The keys of a file, preceded by their parent directories.
+     *
+     * @param mayOmit tests whether a key that the subtree lacks may still exist at the file's origin
+     */
+    public record Wanted(Subtree subtree, Predicate<Key> mayOmit, Losses losses) {}
+
+    /**
+     * Maps the entries of a file to keys in this cluster.
+     *
+     * @param top the destination directory, which is part of the result unless it is the root
+     */
+    public Wanted wanted(FileContents contents, Bytes prefix, Key top, Instant now) {
+        Bytes start = contents.naming() == FileContents.Naming.WHOLE ? beforeWholeKeys(contents, prefix, top) : prefix;
+        Losses.Collector losses = new Losses.Collector();
+        List<KeyNode> keys = new ArrayList<>();
+        Set<Key> directories = new LinkedHashSet<>();
+        for (FileEntry entry : contents.entries()) {
+            Bytes name = start.concat(entry.name());
+            if (name.isEmpty()) {
+                losses.add(Loss.NAME, entry.name().toString());
+            } else {
+                Key path = Key.of(name, separator);
+                path.ancestors().stream()
+                        .filter(above -> !above.isRoot())
+                        .filter(above -> above.isAtOrBelow(top))
+                        .forEach(directories::add);
+                keys.add(node(path, entry, now));
+            }
+        }
+        List<KeyNode> nodes = new ArrayList<>();
+        directories.forEach(path -> nodes.add(KeyNode.directory(path)));
+        keys.forEach(key ->
+                nodes.add(directories.contains(key.key()) ? key.at(key.key().own()) : key));
+        return new Wanted(new Subtree(nodes), mayOmit(contents, start, top), losses.losses());
+    }
+
+    private Predicate<Key> mayOmit(FileContents contents, Bytes start, Key top) {
+        Losses losses = contents.losses();
+        List<Key> skipped = new ArrayList<>();
+        for (Loss loss : List.of(Loss.NO_VALUE, Loss.LIST)) {
+            List<String> names = losses.names().getOrDefault(loss, List.of());
+            names.forEach(name -> skipped.add(Key.of(start.concat(Bytes.of(name)), separator)));
+            if (names.size() < losses.count(loss)) {
+                skipped.add(top);
+            }
+        }
+        // Relative names cannot express the key that has the directory's own name.
+        return key -> losses.names().containsKey(Loss.PARTIAL)
+                || (contents.naming() == FileContents.Naming.RELATIVE
+                        && key.bytes().equals(top.bytes()))
+                || skipped.stream().anyMatch(key::isAtOrBelow);
+    }
+
+    /**
+     * Absolute keys keep their names if all are in the directory. Otherwise they move into it, without doubling the
+     * separator.
+     */
+    private Bytes beforeWholeKeys(FileContents contents, Bytes prefix, Key top) {
+        List<Bytes> names = contents.entries().stream().map(FileEntry::name).toList();
+        if (top.isRoot()
+                || names.stream().allMatch(name -> Key.of(name, separator).isAtOrBelow(top))) {
+            return Bytes.EMPTY;
+        }
+        return names.stream().allMatch(name -> name.indexOf(separator, 0) == 0)
+                ? prefix.slice(0, prefix.size() - 1)
+                : prefix;
+    }
+
+    private static KeyNode node(Key path, FileEntry entry, Instant now) {
+        return new KeyNode(
+                path, Optional.of(entry.value()), false, entry.ttl().map(now::plus), entry.ttl(), List.of(), 0, 0);
+    }
+}

@@ -1,0 +1,35 @@
+package io.e3fx.keyspace.formats;
+
+/** A kind of data loss in an import or export. */
+public enum Loss {
+    /** The key is transferred without its TTL. */
+    TIME,
+    /** The key is omitted because the format does not support binary data. */
+    BYTES,
+    /** The key has another name in the file. */
+    RENAMED,
+    /** Too many other keys have the same name in the file: the key is omitted. */
+    NAME_TAKEN,
+    /** The value contains replacement characters for bytes that the API cannot return. */
+    DAMAGED,
+    /** An empty directory is omitted. */
+    EMPTY_DIRECTORY,
+    /** A key that e3w uses as a directory marker is omitted. */
+    MARKER,
+    /** The exported directory's own value is omitted, because it has no relative name. */
+    OWN_VALUE,
+    /** The file has a name without a value. */
+    NO_VALUE,
+    /** The file has a list, whose elements have no names. */
+    LIST,
+    /** The file has an empty name. */
+    NAME,
+    /** A range of keys that the user may not read. */
+    UNREADABLE,
+    /** The value is imported, but backslashes that may be meant literally were read as escapes. */
+    ESCAPES,
+    /** Git or Finder metadata is skipped. */
+    METADATA,
+    /** The file has only part of a range. The count is that of the range; the only name is the number of keys in the file. */
+    PARTIAL
+}

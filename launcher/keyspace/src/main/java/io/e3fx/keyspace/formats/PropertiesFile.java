@@ -1,0 +1,91 @@
+package io.e3fx.keyspace.formats;
+
+import io.e3fx.keyspace.formats.UnfitFileException.Fault;
+import java.io.IOException;
+import java.io.StringReader;
+import java.io.StringWriter;
+import java.io.UncheckedIOException;
+import java.io.Writer;
+import java.util.HexFormat;
+import java.util.Iterator;
+import java.util.Properties;
+import java.util.regex.Pattern;
+
+/** Reads and writes keys as a Java properties file, using the JDK's implementation. Stateless. */
+final class PropertiesFile {
+
+    private static final Pattern NO_ENTRY = Pattern.compile("[ \\t\\f]*+([#!].*)?", Pattern.DOTALL);
+
+    /** A drive letter and a single backslash, which Java drops or reads as an escape. */
+    private static final Pattern WINDOWS_PATH = Pattern.compile("(?<=[\\s=:])[A-Za-z]:\\\\[^\\\\]");
+
+    private PropertiesFile() {}
+
+    /** Writes only ASCII, which every Java version can read. */
+    static void write(Iterable<FileEntry> entries, Writer out) throws IOException {
+        for (FileEntry entry : entries) {
+            Properties one = new Properties();
+            one.setProperty(entry.name().text(), entry.value().text());
+            StringWriter text = new StringWriter();
+            one.store(text, null);
+            // The first line is the date.
+            String line = text.toString().lines().toList().getLast();
+            for (int i = 0; i < line.length(); i++) {
+                char c = line.charAt(i);
+                if (c >= ' ' && c <= '~') {
+                    out.write(c);
+                } else {
+                    out.write("\\u" + HexFormat.of().withUpperCase().toHexDigits(c));
+                }
+            }
+            out.write('\n');
+        }
+    }
+
+    /** Loads one entry at a time, because {@link Properties} reports neither line numbers nor duplicates. */
+    static FileContents read(String text) throws UnfitFileException {
+        EntryCollector entries = new EntryCollector();
+        StringBuilder entry = new StringBuilder();
+        int number = 0;
+        int first = 0;
+        for (Iterator<String> lines = text.lines().iterator(); lines.hasNext(); ) {
+            String line = lines.next();
+            number++;
+            if (entry.isEmpty() && NO_ENTRY.matcher(line).matches()) {
+                continue;
+            }
+            first = entry.isEmpty() ? number : first;
+            entry.append(line).append('\n');
+            if (!isContinued(line) || !lines.hasNext()) {
+                load(entry.toString(), first, entries);
+                entry.setLength(0);
+            }
+        }
+        return entries.contents();
+    }
+
+    private static boolean isContinued(String line) {
+        int end = line.length();
+        while (end > 0 && line.charAt(end - 1) == '\\') {
+            end--;
+        }
+        return (line.length() - end) % 2 == 1;
+    }
+
+    private static void load(String entry, int line, EntryCollector entries) throws UnfitFileException {
+        Properties loaded = new Properties();
+        try {
+            loaded.load(new StringReader(entry));
+        } catch (IllegalArgumentException _) {
+            throw new UnfitFileException(Fault.ESCAPE, line);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        for (String name : loaded.stringPropertyNames()) {
+            entries.add(new FileEntry(name, loaded.getProperty(name, "")), line);
+            if (WINDOWS_PATH.matcher(entry).find()) {
+                entries.lose(Loss.ESCAPES, name);
+            }
+        }
+    }
+}

@@ -1,0 +1,221 @@
+package io.e3fx.keyspace.formats;
+
+import io.e3fx.launcher.client.Bytes;
+import java.io.BufferedInputStream;
+import java.io.BufferedOutputStream;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.FileOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InterruptedIOException;
+import java.io.RandomAccessFile;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Optional;
+import java.util.PriorityQueue;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sorts any number of entries with an external merge sort. Entries that exceed the buffer spill to a temporary file
+ * that only the user can read. One thread adds all entries; after that any thread may iterate. I/O errors and
+ * interruption surface as {@link UncheckedIOException}.
+ */
+final class Spool implements Iterable<Spool.Item>, AutoCloseable {
+
+    /** Items are sorted by {@code order}, then by {@code rank}. */
+    record Item(Bytes order, long rank, FileEntry entry) {}
+
+    private static final int MAX_BUFFERED_BYTES = 4 << 20;
+    private static final int ITEM_OVERHEAD_BYTES = 200;
+    private static final long NO_TTL = -1;
+    private static final Comparator<Item> ORDER =
+            Comparator.comparing(Item::order).thenComparingLong(Item::rank);
+
+    private record Run(long offset, int count) {}
+
+    private final List<Item> buffer = new ArrayList<>();
+    private final List<Run> runs = new ArrayList<>();
+    private long bufferedBytes;
+
+    /** Not a channel, which an interrupted reader would close for all others. */
+    private @Nullable RandomAccessFile file;
+
+    private @Nullable Path undeleted;
+
+    synchronized void add(Bytes order, long rank, FileEntry entry) {
+        buffer.add(new Item(order, rank, entry));
+        bufferedBytes += ITEM_OVERHEAD_BYTES
+                + order.size()
+                + entry.name().size()
+                + entry.value().size();
+        if (bufferedBytes > MAX_BUFFERED_BYTES) {
+            try {
+                spill();
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
+    }
+
+    private void spill() throws IOException {
+        RandomAccessFile target = file == null ? open() : file;
+        file = target;
+        buffer.sort(ORDER);
+        runs.add(new Run(target.getFilePointer(), buffer.size()));
+        // Closing this stream would close the file.
+        DataOutputStream out = new DataOutputStream(new BufferedOutputStream(new FileOutputStream(target.getFD())));
+        for (Item item : buffer) {
+            write(out, item.order());
+            out.writeLong(item.rank());
+            write(out, item.entry().name());
+            write(out, item.entry().value());
+            out.writeLong(item.entry().ttl().map(Duration::toSeconds).orElse(NO_TTL));
+        }
+        out.flush();
+        buffer.clear();
+        bufferedBytes = 0;
+    }
+
+    /** Deletes the file at once where the system allows that, so that a crash leaves no values behind. */
+    private RandomAccessFile open() throws IOException {
+        Path path = Files.createTempFile("e3fx-export", ".tmp");
+        RandomAccessFile opened = new RandomAccessFile(path.toFile(), "rw");
+        if (!path.toFile().delete()) {
+            undeleted = path;
+            path.toFile().deleteOnExit();
+        }
+        return opened;
+    }
+
+    private static void write(DataOutputStream out, Bytes bytes) throws IOException {
+        out.writeInt(bytes.size());
+        out.write(bytes.toArray());
+    }
+
+    @Override
+    public synchronized Iterator<Item> iterator() {
+        try {
+            if (file != null && !buffer.isEmpty()) {
+                spill();
+            }
+            buffer.sort(ORDER);
+            return file == null ? List.copyOf(buffer).iterator() : new Merge(file, runs);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    @Override
+    public synchronized void close() {
+        try {
+            if (file != null) {
+                file.close();
+            }
+            if (undeleted != null) {
+                Files.deleteIfExists(undeleted);
+            }
+        } catch (IOException _) {
+            // The file is deleted on exit.
+        }
+    }
+
+    private static final class Merge implements Iterator<Item> {
+        private final PriorityQueue<Cursor> cursors = new PriorityQueue<>(
+                Comparator.comparing((Cursor cursor) -> cursor.order).thenComparingLong(cursor -> cursor.rank));
+
+        Merge(RandomAccessFile file, List<Run> runs) throws IOException {
+            for (Run run : runs) {
+                advance(new Cursor(file, run));
+            }
+        }
+
+        @Override
+        public boolean hasNext() {
+            return !cursors.isEmpty();
+        }
+
+        @Override
+        public Item next() {
+            Cursor cursor = cursors.remove();
+            try {
+                Item item = new Item(cursor.order, cursor.rank, cursor.entry());
+                advance(cursor);
+                return item;
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
+
+        private void advance(Cursor cursor) throws IOException {
+            if (cursor.remaining-- > 0) {
+                cursor.order = cursor.bytes();
+                cursor.rank = cursor.in.readLong();
+                cursors.add(cursor);
+            }
+        }
+    }
+
+    /** The next item of a run. Its value stays on disk until the item is taken. */
+    private static final class Cursor {
+        private final DataInputStream in;
+        private int remaining;
+        private Bytes order = Bytes.EMPTY;
+        private long rank;
+
+        Cursor(RandomAccessFile file, Run run) {
+            in = new DataInputStream(new BufferedInputStream(new Section(file, run.offset())));
+            remaining = run.count();
+        }
+
+        FileEntry entry() throws IOException {
+            Bytes name = bytes();
+            Bytes value = bytes();
+            long seconds = in.readLong();
+            return new FileEntry(
+                    name, value, seconds == NO_TTL ? Optional.empty() : Optional.of(Duration.ofSeconds(seconds)));
+        }
+
+        Bytes bytes() throws IOException {
+            byte[] bytes = new byte[in.readInt()];
+            in.readFully(bytes);
+            return Bytes.of(bytes);
+        }
+    }
+
+    /** Reads a shared file from an offset of its own. */
+    private static final class Section extends InputStream {
+        private final RandomAccessFile file;
+        private long offset;
+
+        Section(RandomAccessFile file, long offset) {
+            this.file = file;
+            this.offset = offset;
+        }
+
+        @Override
+        public int read() throws IOException {
+            byte[] one = new byte[1];
+            return read(one, 0, 1) < 0 ? -1 : Byte.toUnsignedInt(one[0]);
+        }
+
+        @Override
+        public int read(byte[] into, int from, int length) throws IOException {
+            if (Thread.currentThread().isInterrupted()) {
+                throw new InterruptedIOException();
+            }
+            synchronized (file) {
+                file.seek(offset);
+                int count = file.read(into, from, length);
+                offset += Math.max(0, count);
+                return count;
+            }
+        }
+    }
+}

@@ -1,0 +1,123 @@
+package io.e3fx.keyspace.formats;
+
+import io.e3fx.launcher.client.Bytes;
+import java.util.BitSet;
+import java.util.Collections;
+import java.util.Iterator;
+import java.util.Locale;
+
+/**
+ * Makes any number of names unique by appending underscores. Names can collide only if they are equal without their trailing
+ * underscores, so sorting by that stem replaces a set of all names. Confined to one thread.
+ */
+final class UniqueNames implements AutoCloseable {
+
+    /** The names of n colliding keys take n * n / 2 bytes. */
+    static final int MAX_SUFFIX_LENGTH = 10_000;
+
+    /**
+     * Names are assigned to directories first, then to keys that can keep their name, then to the remaining keys in
+     * order.
+     */
+    private static final long FIRST_TURN = 1L << Integer.SIZE;
+
+    private static final long SECOND_TURN = 2 * FIRST_TURN;
+
+    private static final Bytes UNCHANGED = Bytes.of("unchanged");
+
+    private final FileFormat format;
+    private final char separator;
+
+    /** Ordered by stem, with the trailing underscores as the name. */
+    private final Spool claims = new Spool();
+
+    /** Ranked by position, then by the length of the suffix. */
+    private final Spool suffixes = new Spool();
+
+    private Iterator<Spool.Item> resolved = Collections.emptyIterator();
+    private String previous = "";
+    private int count;
+
+    UniqueNames(FileFormat format, char separator) {
+        this.format = format;
+        this.separator = separator;
+    }
+
+    /** The underscore, or a hyphen where an underscore would separate directories. */
+    static char filler(FileFormat format, char separator) {
+        return format.isTree() && separator == '_' ? '-' : '_';
+    }
+
+    /**
+     * Registers the preferred name of the next key.
+     *
+     * @param isUnchanged whether this is the key's original name
+     */
+    void claim(String name, boolean isUnchanged) {
+        int end = format.isTree() ? name.indexOf(separator) : -1;
+        for (; end >= 0; end = name.indexOf(separator, end + 1)) {
+            if (!previous.regionMatches(0, name, 0, end + 1)) {
+                add(name.substring(0, end), 0, Bytes.EMPTY);
+            }
+        }
+        previous = name;
+        if (isUnchanged) {
+            add(name, FIRST_TURN + count, UNCHANGED);
+        }
+        if (!isUnchanged || format.isTree()) {
+            add(name, SECOND_TURN + count, isUnchanged ? UNCHANGED : Bytes.EMPTY);
+        }
+        count++;
+    }
+
+    private void add(String name, long rank, Bytes mark) {
+        int end = name.length();
+        while (end > 0 && name.charAt(end - 1) == filler(format, separator)) {
+            end--;
+        }
+        // Some file systems ignore case.
+        String stem =
+                format == FileFormat.FOLDER ? name.substring(0, end).toLowerCase(Locale.ROOT) : name.substring(0, end);
+        claims.add(Bytes.of(stem), rank, new FileEntry(Bytes.of(name.substring(end)), mark));
+    }
+
+    /** Resolves all collisions. Call once, after the last claim. */
+    void resolve() {
+        Bytes stem = Bytes.EMPTY;
+        BitSet directories = new BitSet();
+        BitSet taken = new BitSet();
+        for (Spool.Item claim : claims) {
+            if (!claim.order().equals(stem)) {
+                stem = claim.order();
+                directories.clear();
+                taken.clear();
+            }
+            int wanted = claim.entry().name().size();
+            boolean keepsName = claim.entry().value().equals(UNCHANGED) && !directories.get(wanted);
+            if (claim.rank() < FIRST_TURN) {
+                directories.set(wanted);
+                taken.set(wanted);
+            } else if (keepsName == (claim.rank() < SECOND_TURN)) {
+                int free = taken.nextClearBit(wanted);
+                taken.set(free);
+                long position = claim.rank() % FIRST_TURN;
+                suffixes.add(
+                        Bytes.EMPTY,
+                        (position << Integer.SIZE) + free - wanted,
+                        new FileEntry(Bytes.EMPTY, Bytes.EMPTY));
+            }
+        }
+        resolved = suffixes.iterator();
+    }
+
+    /** How many underscores the next name needs, in the order of the claims. */
+    int nextSuffixLength() {
+        return (int) resolved.next().rank();
+    }
+
+    @Override
+    public void close() {
+        claims.close();
+        suffixes.close();
+    }
+}

@@ -1,0 +1,97 @@
+package io.e3fx.keyspace.formats;
+
+import io.e3fx.files.FileText;
+import io.e3fx.keyspace.formats.UnfitFileException.Fault;
+import io.e3fx.keyspace.syntax.Format;
+import io.e3fx.keyspace.syntax.FormatCheck;
+import io.e3fx.keyspace.syntax.Formats;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+
+/** Reads the files that a user supplies. Methods that take a path block. Stateless. */
+public final class UserFiles {
+
+    /** Enough for the longest text in UTF-16. */
+    public static final int MAX_BYTES = 2 * Formats.MOST_CHARACTERS;
+
+    /** Characters that some operating systems forbid in file names. */
+    private static final String UNFIT = "[<>:\"/\\\\|?*\\p{Cntrl}\\p{Cs}]";
+
+    /** The start of a name that Windows treats as a device, with or without an extension. */
+    private static final String DEVICE =
+            "(?i)^(con|prn|aux|nul|conin\\$|conout\\$|(com|lpt)[0-9\u00b9\u00b2\u00b3])(?= *(\\.|$))";
+
+    private UserFiles() {}
+
+    /** Converts a name to a file name that is valid on every operating system. */
+    public static String fileName(String called) {
+        String name = called.replaceAll(UNFIT, "_").replaceFirst(DEVICE, "$1_");
+        if (isMetadata(name)) {
+            // An import would skip it.
+            return name + "_";
+        }
+        if (name.isBlank() || name.matches("\\.{1,2}")) {
+            return "_";
+        }
+        // Windows drops trailing dots and spaces.
+        return name.endsWith(".") || name.endsWith(" ") ? name + "_" : name;
+    }
+
+    /** Whether a file or folder of this name belongs to Git or the Finder, so that a folder import skips it. */
+    public static boolean isMetadata(String fileName) {
+        return fileName.equals(".git") || fileName.equals(".DS_Store");
+    }
+
+    /** Reads a file of at most {@link #MAX_BYTES}. */
+    public static byte[] bytes(Path file) throws UnfitFileException {
+        try (InputStream in = Files.newInputStream(file)) {
+            byte[] bytes = in.readNBytes(MAX_BYTES + 1);
+            if (bytes.length > MAX_BYTES) {
+                throw new UnfitFileException(Fault.TOO_LARGE, file, MAX_BYTES);
+            }
+            return bytes;
+        } catch (IOException e) {
+            throw unreadable(file, e);
+        }
+    }
+
+    /** Names the cause of a failed read, which the most common exceptions omit from their message. */
+    public static UnfitFileException unreadable(Path file, IOException failure) {
+        return switch (failure) {
+            case NoSuchFileException _ -> new UnfitFileException(Fault.NOT_FOUND, file);
+            case AccessDeniedException _ -> new UnfitFileException(Fault.DENIED, file);
+            default -> new UnfitFileException(Fault.UNREADABLE, file, String.valueOf(failure.getMessage()));
+        };
+    }
+
+    /** Reads a file and decodes it as {@link FileText} does. */
+    public static String text(Path file) throws UnfitFileException {
+        return text(bytes(file));
+    }
+
+    /** Decodes a file as {@link FileText} does. */
+    public static String text(byte[] bytes) throws UnfitFileException {
+        return switch (FileText.decode(bytes)) {
+            case FileText.Decoded(String text) -> text;
+            case FileText.OtherEncoding(int line) -> throw new UnfitFileException(Fault.ENCODING, line);
+            case FileText.Binary _ -> throw new UnfitFileException(Fault.NO_TEXT);
+        };
+    }
+
+    /** Rejects invalid JSON or YAML with the message that the value editor shows for it. */
+    public static void checkSyntax(Format format, String text) throws UnfitFileException {
+        switch (Formats.check(format, text)) {
+            case FormatCheck.Valid _ -> {}
+            case FormatCheck.Invalid(int line, int column, String message) ->
+                throw new UnfitFileException(Fault.SYNTAX, line, column, message);
+            case FormatCheck.Unchecked(FormatCheck.Reason reason) ->
+                throw reason == FormatCheck.Reason.TOO_DEEP
+                        ? new UnfitFileException(Fault.TOO_DEEP, Formats.DEEPEST)
+                        : new UnfitFileException(Fault.TOO_LONG, Formats.MOST_CHARACTERS);
+        }
+    }
+}

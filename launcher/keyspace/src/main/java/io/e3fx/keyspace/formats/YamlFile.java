@@ -1,0 +1,116 @@
+package io.e3fx.keyspace.formats;
+
+import io.e3fx.launcher.client.Bytes;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.io.Writer;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import org.snakeyaml.engine.v2.api.DumpSettings;
+import org.snakeyaml.engine.v2.api.StreamDataWriter;
+import org.snakeyaml.engine.v2.common.FlowStyle;
+import org.snakeyaml.engine.v2.common.ScalarStyle;
+import org.snakeyaml.engine.v2.emitter.Emitter;
+import org.snakeyaml.engine.v2.events.DocumentEndEvent;
+import org.snakeyaml.engine.v2.events.DocumentStartEvent;
+import org.snakeyaml.engine.v2.events.ImplicitTuple;
+import org.snakeyaml.engine.v2.events.MappingEndEvent;
+import org.snakeyaml.engine.v2.events.MappingStartEvent;
+import org.snakeyaml.engine.v2.events.ScalarEvent;
+import org.snakeyaml.engine.v2.events.StreamEndEvent;
+import org.snakeyaml.engine.v2.events.StreamStartEvent;
+import org.snakeyaml.engine.v2.nodes.Tag;
+
+/**
+ * Writes keys as nested YAML mappings. Values are quoted or written as block scalars, so that every YAML version reads
+ * {@code no} and {@code 0123} as strings. Stateless.
+ */
+final class YamlFile {
+
+    /** Matches names that need no quotes. Excludes YAML keywords. */
+    private static final Pattern PLAIN_NAME =
+            Pattern.compile("(?!(?i:true|false|yes|no|on|off|null|y|n)$)[A-Za-z][\\w./-]{0,100}");
+
+    /** Matches a line that a block scalar preserves exactly. Trailing whitespace is safer in quotes. */
+    private static final Pattern LINE = Pattern.compile("(?:[^\\p{C}\\p{Z}]|[^\\p{C}\\p{Zl}\\p{Zp}]*[^\\p{C}\\p{Z}])?");
+
+    private static final DumpSettings DUMPED = DumpSettings.builder()
+            .setWidth(Integer.MAX_VALUE / 2)
+            .setSplitLines(false)
+            .setMaxSimpleKeyLength(1024)
+            .build();
+
+    private YamlFile() {}
+
+    static void write(Iterable<FileEntry> entries, char separator, Writer text) {
+        Emitter out = new Emitter(DUMPED, new StreamDataWriter() {
+            @Override
+            public void write(String part) {
+                write(part, 0, part.length());
+            }
+
+            @Override
+            public void write(String part, int from, int length) {
+                try {
+                    text.write(part, from, length);
+                } catch (IOException e) {
+                    throw new UncheckedIOException(e);
+                }
+            }
+        });
+        Nested nested = new Nested(out);
+        out.emit(new StreamStartEvent());
+        out.emit(new DocumentStartEvent(false, Optional.empty(), Map.of()));
+        nested.startMapping();
+        nested.write(entries, separator);
+        nested.endDirectory();
+        out.emit(new DocumentEndEvent(false));
+        out.emit(new StreamEndEvent());
+    }
+
+    private record Nested(Emitter out) implements NestedWriter {
+        @Override
+        public void startDirectory(String name) {
+            name(name);
+            startMapping();
+        }
+
+        @Override
+        public void key(String name, Bytes value) {
+            name(name);
+            if (value.isText()) {
+                String text = value.text();
+                scalar(Tag.STR, text, isBlock(text) ? ScalarStyle.LITERAL : ScalarStyle.DOUBLE_QUOTED);
+            } else {
+                scalar(Tag.BINARY, value.base64(), ScalarStyle.DOUBLE_QUOTED);
+            }
+        }
+
+        @Override
+        public void endDirectory() {
+            out.emit(new MappingEndEvent());
+        }
+
+        void startMapping() {
+            out.emit(new MappingStartEvent(Optional.empty(), Optional.of(Tag.MAP.getValue()), true, FlowStyle.BLOCK));
+        }
+
+        private void name(String name) {
+            scalar(Tag.STR, name, PLAIN_NAME.matcher(name).matches() ? ScalarStyle.PLAIN : ScalarStyle.DOUBLE_QUOTED);
+        }
+
+        private void scalar(Tag tag, String text, ScalarStyle style) {
+            ImplicitTuple implicit = new ImplicitTuple(style == ScalarStyle.PLAIN, tag.equals(Tag.STR));
+            out.emit(new ScalarEvent(Optional.empty(), Optional.of(tag.getValue()), implicit, text, style));
+        }
+    }
+
+    /** Whether the value can safely be written as a block scalar, which is easier to read. */
+    private static boolean isBlock(String value) {
+        return value.endsWith("\n")
+                && value.indexOf('\r') < 0
+                && !Character.isWhitespace(value.charAt(0))
+                && value.lines().allMatch(line -> LINE.matcher(line).matches());
+    }
+}

@@ -1,0 +1,70 @@
+package io.e3fx.keyspace.plan;
+
+import io.e3fx.keyspace.destination.PlanItem;
+import io.e3fx.keyspace.formats.Losses;
+import io.e3fx.keyspace.plan.KeyDifference.Kind;
+import io.e3fx.keyspace.task.TaskFailure.Blocked;
+import io.e3fx.launcher.client.Key;
+import io.e3fx.launcher.client.KeyNode;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * The differences between a source and a destination. Immutable.
+ *
+ * @param plan copies the source to the destination
+ * @param onlyHere keys that exist only at the destination; empty unless requested
+ * @param uncertain keys that were not found at the source, but may be in a part that was not read
+ * @param losses the parts of a file that cannot be imported
+ */
+public record Differences(Plan plan, List<KeyNode> onlyHere, List<KeyNode> uncertain, Losses losses) {
+    public Differences {
+        onlyHere = List.copyOf(onlyHere);
+        uncertain = List.copyOf(uncertain);
+    }
+
+    /** Creates differences that omit the keys that exist only at the destination. */
+    Differences(Plan plan, Losses losses) {
+        this(plan, List.of(), List.of(), losses);
+    }
+
+    /** Returns one difference per key, sorted by key. */
+    public List<KeyDifference> list() {
+        Stream<KeyDifference> planned = plan.puts().stream().map(Differences::difference);
+        Stream<KeyDifference> alone = onlyHere.stream()
+                .map(node -> new KeyDifference(
+                        node.key(), Kind.ONLY_HERE, Optional.of(node), Optional.empty(), Optional.empty()));
+        Stream<KeyDifference> kept = uncertain.stream()
+                .map(node -> new KeyDifference(
+                        node.key(),
+                        Kind.BLOCKED,
+                        Optional.of(node),
+                        Optional.empty(),
+                        Optional.of(new Blocked(node.key(), Blocked.Reason.UNKNOWN_AT_SOURCE))));
+        return Stream.concat(planned, Stream.concat(alone, kept))
+                .sorted(Comparator.comparing(KeyDifference::key))
+                .toList();
+    }
+
+    private static KeyDifference difference(PlanItem item) {
+        Kind kind = switch (item.place()) {
+            case FREE, MERGED -> Kind.NEW;
+            case SAME -> Kind.SAME;
+            case TAKEN -> Kind.CHANGED;
+            case BLOCKED -> Kind.BLOCKED;
+        };
+        Optional<KeyNode> wanted = Optional.of(item.source());
+        return new KeyDifference(
+                item.target(), kind, kind == Kind.SAME ? wanted : item.existing(), wanted, item.obstacle());
+    }
+
+    /** Returns the plan that applies the differences of the given keys. */
+    public Plan taking(Set<Key> keys) {
+        return plan.only(
+                keys,
+                onlyHere.stream().filter(node -> keys.contains(node.key())).toList());
+    }
+}

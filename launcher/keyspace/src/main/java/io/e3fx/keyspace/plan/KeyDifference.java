@@ -1,0 +1,45 @@
+package io.e3fx.keyspace.plan;
+
+import io.e3fx.keyspace.task.KeyTally;
+import io.e3fx.keyspace.task.TaskFailure.Blocked;
+import io.e3fx.launcher.client.Key;
+import io.e3fx.launcher.client.KeyNode;
+import java.util.Optional;
+
+/**
+ * The difference between the current and the desired state of a key. Immutable.
+ *
+ * @param key the destination path
+ * @param here the current state
+ * @param wanted the desired state
+ * @param obstacle why the key is blocked, if it is
+ */
+public record KeyDifference(
+        Key key, Kind kind, Optional<KeyNode> here, Optional<KeyNode> wanted, Optional<Blocked> obstacle) {
+
+    public enum Kind {
+        /** The key exists only at the source. */
+        NEW,
+        /** The value or the TTL differs. */
+        CHANGED,
+        /** The key exists only at the destination. */
+        ONLY_HERE,
+        /** The plan excludes the key. */
+        BLOCKED,
+        SAME;
+
+        /** Whether a difference of this kind can be applied. */
+        public boolean isPossible() {
+            return effect().isPresent();
+        }
+
+        public Optional<KeyTally.Effect> effect() {
+            return switch (this) {
+                case NEW -> Optional.of(KeyTally.Effect.CREATE);
+                case CHANGED -> Optional.of(KeyTally.Effect.UPDATE);
+                case ONLY_HERE -> Optional.of(KeyTally.Effect.DELETE);
+                case BLOCKED, SAME -> Optional.empty();
+            };
+        }
+    }
+}

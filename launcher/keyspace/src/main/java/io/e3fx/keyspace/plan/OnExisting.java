@@ -1,0 +1,11 @@
+package io.e3fx.keyspace.plan;
+
+/** The policy for a key that already exists at the destination. */
+public enum OnExisting {
+    /** Leaves the source and the destination unchanged. */
+    SKIP,
+    /** Replaces the key, unless it was created or modified after planning. */
+    OVERWRITE,
+    /** Stops the task. */
+    STOP
+}

@@ -1,0 +1,27 @@
+package io.e3fx.keyspace.plan;
+
+import io.e3fx.keyspace.formats.FileLimits;
+import io.e3fx.launcher.client.Subtree;
+
+/**
+ * Limits for operations on many keys. Immutable.
+ *
+ * @param planned the maximum nodes and value bytes of a plan. They stay in memory, with the responses, until the
+ *     journal entry is evicted; larger copies should use a backup
+ * @param requestsInFlight the number of concurrent requests; kept low to leave capacity for other clients
+ * @param maxFiles the maximum number of files in one drop
+ * @param maxFileBytes the maximum file size; larger values slow down every member and watcher
+ */
+public record OperationLimits(Subtree.Bounds planned, int requestsInFlight, int maxFiles, int maxFileBytes) {
+
+    public OperationLimits {
+        if (requestsInFlight < 1 || maxFiles < 1 || maxFileBytes < 1) {
+            throw new IllegalArgumentException("limits must be positive");
+        }
+    }
+
+    /** 10,000 nodes with 16 MiB, 4 requests in flight, 500 files of 1 MiB. */
+    public static OperationLimits defaults() {
+        return new OperationLimits(new Subtree.Bounds(FileLimits.MOST_KEYS, 16L << 20), 4, 500, 1 << 20);
+    }
+}

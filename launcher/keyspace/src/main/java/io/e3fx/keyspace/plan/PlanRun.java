@@ -1,0 +1,259 @@
+package io.e3fx.keyspace.plan;
+
+import io.e3fx.keyspace.destination.Destination;
+import io.e3fx.keyspace.destination.Destination.Step;
+import io.e3fx.keyspace.destination.PlanItem;
+import io.e3fx.keyspace.destination.PlanItem.Place;
+import io.e3fx.keyspace.task.Job;
+import io.e3fx.keyspace.task.MutationTask;
+import io.e3fx.keyspace.task.TaskFailure;
+import io.e3fx.keyspace.task.TaskReport;
+import io.e3fx.launcher.client.Bytes;
+import io.e3fx.launcher.client.EtcdException;
+import io.e3fx.launcher.client.Guard;
+import io.e3fx.launcher.client.Key;
+import io.e3fx.launcher.client.KeyAccess;
+import io.e3fx.launcher.client.KeyNode;
+import io.e3fx.launcher.client.Mutation;
+import io.e3fx.launcher.client.Mutation.Group;
+import io.e3fx.launcher.client.Subtree;
+import io.e3fx.launcher.client.TooLargeException;
+import io.e3fx.launcher.client.Ttl;
+import io.e3fx.launcher.client.Write;
+import io.e3fx.launcher.client.WriteOutcome;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CancellationException;
+import java.util.stream.Collectors;
+
+/**
+ * Applies the puts of a plan and then its deletes. Each key is one group: the put of its target and, for a move, the delete of its
+ * source. Both are guarded by what the plan has read.
+ */
+public final class PlanRun implements Job {
+    private final KeyAccess keys;
+    private final Destination destination;
+    private final Plan plan;
+    private final OperationLimits limits;
+    private final InstantSource clock;
+
+    public PlanRun(KeyAccess keys, Plan plan, OperationLimits limits, InstantSource clock) {
+        this.keys = keys;
+        this.destination = Planner.destination(keys);
+        this.plan = plan;
+        this.limits = limits;
+        this.clock = clock;
+    }
+
+    @Override
+    public TaskReport run(Monitor monitor) {
+        MutationTask task = new MutationTask(keys, monitor, limits.requestsInFlight());
+        if (plan.isStopped()) {
+            task.stop();
+        }
+        if (!plan.items().isEmpty()) {
+            put(task);
+        }
+        if (!plan.deletes().isEmpty() && task.report().end() == TaskReport.End.COMPLETE) {
+            delete(plan.deletes(), task);
+        }
+        return task.report();
+    }
+
+    private void put(MutationTask task) {
+        Instant now = clock.instant();
+        List<PlanItem> sent = new ArrayList<>();
+        List<PlanItem> skipped = new ArrayList<>();
+        for (PlanItem item : plan.puts()) {
+            if (item.place() != Place.SAME) {
+                Optional<TaskFailure> obstacle = obstacle(item, now);
+                obstacle.ifPresent(task::skip);
+                (obstacle.isPresent() ? skipped : sent).add(item);
+            }
+        }
+        boolean isMove = plan.kind() == Transfer.Kind.MOVE;
+        // If a target is also a source, write it after it has been moved away, and only if that succeeded.
+        Set<Bytes> vacated = isMove && task.hasTransactions()
+                ? plan.puts().stream().map(item -> item.source().key().bytes()).collect(Collectors.toSet())
+                : Set.of();
+        sent.sort(Comparator.<PlanItem>comparingInt(
+                        item -> vacated.contains(item.target().bytes())
+                                ? item.target().bytes().size()
+                                : 0)
+                // Remaining TTLs are computed once, so write the shortest first.
+                .thenComparing(item ->
+                        item.source().lease() == 0 ? item.source().expiration().orElse(Instant.MAX) : Instant.MAX));
+        Destination.Puts puts = new Destination.Puts(sent, skipped, isMove, source -> ttl(source, now));
+        List<Step> steps =
+                new ArrayList<>(destination.directorySteps(plan.tree().directories(), puts, task::skip));
+        for (PlanItem item : sent) {
+            KeyNode source = item.source();
+            Guard guard = vacated.contains(item.target().bytes())
+                    ? Guard.ABSENT
+                    : item.existing().map(PlanRun::unchanged).orElse(Guard.ABSENT);
+            Write put = new Write.Put(
+                    item.target(),
+                    source.value().orElse(Bytes.EMPTY),
+                    ttl(source, now).orElseThrow(),
+                    guard);
+            steps.add(new Step(
+                    item, isMove ? Group.of(put, new Write.Delete(source.key(), unchanged(source))) : Group.of(put)));
+        }
+        task.apply(
+                steps.stream().map(Step::group).toList(),
+                failed -> report(steps.get(failed.groupIndex()).item().source(), failed, task));
+    }
+
+    private static Guard unchanged(KeyNode node) {
+        return Guard.modRevision(node.modRevision());
+    }
+
+    /** Returns the reason to skip a key, if any. */
+    private Optional<TaskFailure> obstacle(PlanItem item, Instant now) {
+        KeyNode source = item.source();
+        if (item.obstacle().isPresent()) {
+            return Optional.of(item.obstacle().get());
+        }
+        if (item.place() == Place.TAKEN && plan.onExisting() != OnExisting.OVERWRITE) {
+            return Optional.of(new TaskFailure.Exists(item.target()));
+        }
+        return ttl(source, now).isPresent()
+                ? Optional.empty()
+                : Optional.of(
+                        source.lease() != 0
+                                ? new TaskFailure.UnknownTtl(source.key())
+                                : new TaskFailure.RanOut(source.key()));
+    }
+
+    /** The lease or TTL of a copy; absent if the TTL is unknown or has expired since it was read. */
+    private Optional<Ttl> ttl(KeyNode source, Instant now) {
+        if (source.lease() != 0) {
+            return switch (plan.kind()) {
+                case MOVE, COPY -> Optional.of(new Ttl.OnLease(source.lease()));
+                case RESTORE -> Optional.of(new Ttl.FormerLease(source.lease()));
+                // Its owner may be renewing the lease, so the time since it was read is not subtracted.
+                case TAKE_OVER, FROM_SNAPSHOT ->
+                    plan.liveLeases().contains(source.lease())
+                            ? Optional.of(new Ttl.OnLease(source.lease()))
+                            : source.ttl().map(left -> new Ttl.Shared(source.lease(), Ttl.of(left)));
+            };
+        }
+        if (!source.expires()) {
+            return Optional.of(Ttl.NONE);
+        }
+        Duration left = source.ttl().orElse(Duration.ZERO).minus(Duration.between(plan.readAt(), now));
+        return left.isPositive() ? Optional.of(Ttl.of(left)) : Optional.empty();
+    }
+
+    private void report(KeyNode source, Mutation.Step failed, MutationTask task) {
+        Optional<TaskFailure> failure = failed.outcome().isLeaseGone()
+                ? Optional.of(new TaskFailure.RanOut(source.key()))
+                : destination.failure(failed, failed.write().isDelete() ? Optional.empty() : Optional.of(source));
+        failure.ifPresentOrElse(task::fail, task::done);
+        if (failure.filter(TaskFailure.Exists.class::isInstance).isPresent() && plan.onExisting() == OnExisting.STOP) {
+            task.stop();
+        }
+    }
+
+    /** A prefix that was written to after the preview is deleted key by key instead. */
+    private void delete(List<Write> deletes, MutationTask task) {
+        List<Write.DeletePrefix> modified = new ArrayList<>();
+        task.apply(deletes.stream().map(Group::of).toList(), keyCounts(deletes, task), failed -> {
+            if (deletes.get(failed.groupIndex()) instanceof Write.DeletePrefix prefix
+                    && prefix.isGuarded()
+                    && failed.outcome() instanceof WriteOutcome.Conflict) {
+                modified.add(prefix);
+            } else {
+                task.fail(MutationTask.failure(failed, Optional.empty()));
+            }
+        });
+        if (!modified.isEmpty()) {
+            delete(
+                    modified.stream()
+                            .flatMap(prefix -> split(prefix, task).stream())
+                            .toList(),
+                    task);
+        }
+    }
+
+    private Map<Key, Integer> keyCounts(List<Write> deletes, MutationTask task) {
+        Map<Key, Integer> counts = new HashMap<>();
+        for (Write delete : deletes) {
+            try {
+                if (delete instanceof Write.DeletePrefix && !task.isOver()) {
+                    counts.put(delete.key(), destination.count(delete.key(), _ -> checkRunning(task)));
+                }
+            } catch (EtcdException | CancellationException _) {
+                // The report then counts the prefix as one directory.
+            } catch (InterruptedException _) {
+                interrupted(task);
+            }
+        }
+        return counts;
+    }
+
+    /** Returns deletes for the unchanged keys of a prefix, if it fits in a plan. Reports changed keys as failures. */
+    private List<Write> split(Write.DeletePrefix prefix, MutationTask task) {
+        List<KeyNode> current = currentKeys(prefix.key(), task);
+        if (!current.isEmpty()) {
+            task.drop();
+        }
+        List<Write> deletes = new ArrayList<>();
+        for (KeyNode key : current) {
+            if (key.modRevision() <= prefix.maxRevision().orElseThrow()) {
+                deletes.add(new Write.Delete(key.key(), unchanged(key)));
+            } else {
+                task.skip(changed(key));
+            }
+        }
+        return deletes;
+    }
+
+    /** Reads the keys of a modified prefix, or reports why there are none. */
+    private List<KeyNode> currentKeys(Key path, MutationTask task) {
+        try {
+            List<KeyNode> current = Subtree.read(keys, path, limits.planned(), _ -> checkRunning(task))
+                    .nodes();
+            if (current.isEmpty()) {
+                task.fail(changed(KeyNode.directory(path)));
+            }
+            return current;
+        } catch (TooLargeException _) {
+            task.fail(changed(KeyNode.directory(path)));
+        } catch (EtcdException failure) {
+            task.fail(
+                    failure.is(EtcdException.Reason.NOT_FOUND)
+                            ? new TaskFailure.Changed(path, Optional.empty(), Optional.empty())
+                            : new TaskFailure.Failed(path, failure));
+        } catch (CancellationException _) {
+            // The report says why the task has ended.
+        } catch (InterruptedException _) {
+            interrupted(task);
+        }
+        return List.of();
+    }
+
+    private static TaskFailure changed(KeyNode node) {
+        return new TaskFailure.Changed(node.key(), Optional.empty(), Optional.of(node));
+    }
+
+    /** Ends a read. Cancelling a task does not interrupt it, because that would leave the outcome of a write unknown. */
+    private static void checkRunning(MutationTask task) {
+        if (task.isOver()) {
+            throw new CancellationException();
+        }
+    }
+
+    private static void interrupted(MutationTask task) {
+        Thread.currentThread().interrupt();
+        task.stop();
+    }
+}

@@ -1,0 +1,224 @@
+package io.e3fx.keyspace.plan;
+
+import io.e3fx.keyspace.destination.Destination;
+import io.e3fx.keyspace.destination.FlatDestination;
+import io.e3fx.keyspace.destination.PlanItem;
+import io.e3fx.keyspace.destination.PlanItem.Place;
+import io.e3fx.keyspace.destination.PlanTree;
+import io.e3fx.keyspace.formats.FileContents;
+import io.e3fx.keyspace.formats.KeyFiles;
+import io.e3fx.keyspace.formats.KeyNaming;
+import io.e3fx.keyspace.formats.Losses;
+import io.e3fx.keyspace.formats.UnfitFileException;
+import io.e3fx.keyspace.task.TaskFailure.Blocked;
+import io.e3fx.keyspace.v2.V2Destination;
+import io.e3fx.launcher.client.Bytes;
+import io.e3fx.launcher.client.EtcdException;
+import io.e3fx.launcher.client.Key;
+import io.e3fx.launcher.client.KeyAccess;
+import io.e3fx.launcher.client.KeyNode;
+import io.e3fx.launcher.client.LostBytes;
+import io.e3fx.launcher.client.Revisions;
+import io.e3fx.launcher.client.Subtree;
+import io.e3fx.launcher.client.TooLargeException;
+import io.e3fx.launcher.client.v2.V2Names;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.IntConsumer;
+import java.util.function.Predicate;
+
+/**
+ * Compares wanted entries with the current entries of a keyspace. Never writes. All methods block, and throw {@link
+ * TooLargeException} if the keys exceed the limits. Immutable.
+ */
+public final class Planner {
+    /** Whether a comparison includes keys that exist only at the destination. */
+    public enum Scope {
+        /** Compares only the keys that exist at the source. */
+        THERE,
+        BOTH
+    }
+
+    private final KeyAccess keys;
+    private final Subtree.Bounds bounds;
+    private final InstantSource clock;
+
+    public Planner(KeyAccess keys, OperationLimits limits, InstantSource clock) {
+        this.keys = keys;
+        this.bounds = limits.planned();
+        this.clock = clock;
+    }
+
+    static Destination destination(KeyAccess keys) {
+        return keys.revisions()
+                .<Destination>map(revisions -> new FlatDestination(keys, revisions))
+                .orElseGet(() -> new V2Destination(keys));
+    }
+
+    /** Whether the path of a read does not exist. A name with lost bytes is not found either, although it exists. */
+    public static boolean isMissing(EtcdException failure) {
+        return failure.is(EtcdException.Reason.NOT_FOUND) && !LostBytes.areIn(Bytes.of(failure.details()));
+    }
+
+    /** Plans a transfer within this keyspace. */
+    public Plan plan(Transfer transfer) throws EtcdException, InterruptedException {
+        return plan(keys, transfer, _ -> {});
+    }
+
+    /**
+     * Plans a transfer from any keyspace.
+     *
+     * @param progress receives the number of entries read so far
+     */
+    public Plan plan(KeyAccess source, Transfer transfer, IntConsumer progress)
+            throws EtcdException, InterruptedException {
+        Instant began = clock.instant();
+        List<Subtree> sources = new ArrayList<>();
+        int nodes = 0;
+        long bytes = 0;
+        for (Transfer.Route route : transfer.routes()) {
+            int before = nodes;
+            Subtree.Bounds left = new Subtree.Bounds(
+                    Math.max(1, bounds.maxNodes() - nodes), Math.max(1, bounds.maxValueBytes() - bytes));
+            try {
+                sources.add(read(source, route.source(), left, count -> progress.accept(before + count)));
+            } catch (TooLargeException tooLarge) {
+                throw new TooLargeException(before + tooLarge.count());
+            }
+            nodes += sources.getLast().nodes().size();
+            bytes += sources.getLast().valueBytes();
+            bounds.check(nodes, bytes);
+        }
+        return plan(transfer, new WantedEntries(sources, List.of()), began);
+    }
+
+    /** Plans a transfer whose sources have just been read. */
+    public Plan plan(Transfer transfer, WantedEntries wanted) throws EtcdException, InterruptedException {
+        return plan(transfer, wanted, clock.instant());
+    }
+
+    private Plan plan(Transfer transfer, WantedEntries wanted, Instant readAt)
+            throws EtcdException, InterruptedException {
+        List<Subtree> sources = wanted.sources();
+        List<PlanItem> rows = new ArrayList<>();
+        for (int i = 0; i < sources.size(); i++) {
+            Transfer.Route route = transfer.routes().get(i);
+            sources.get(i).nodes().forEach(node -> rows.add(new PlanItem(node, route.place(node.key()), Place.FREE)));
+        }
+        Destination.Targets targets = destination(keys)
+                .read(transfer.routes().stream().map(Transfer.Route::target).toList(), new PlanTree(rows));
+        Set<Bytes> written = new HashSet<>();
+        PlanTree tree = targets.tree().mapKeys(item -> {
+            if (item.place() != Place.BLOCKED && !written.add(item.target().bytes())) {
+                return item.blocked(Blocked.Reason.DUPLICATE);
+            }
+            return item.existing()
+                            .filter(current -> isCopied(item.source(), current, transfer.kind()))
+                            .isPresent()
+                    ? new PlanItem(item.source(), item.target(), Place.SAME)
+                    : item;
+        });
+        Plan.Unreadable unreadable = new Plan.Unreadable(
+                sources.stream().flatMap(source -> source.unreadable().stream()).toList(),
+                targets.unreadable(),
+                sources.stream().anyMatch(Subtree::omitsHiddenKeys),
+                wanted.skippedFiles());
+        Set<Long> leases = transfer.kind() == Transfer.Kind.FROM_SNAPSHOT ? liveLeases(tree) : Set.of();
+        return new Plan(transfer.kind(), tree, List.of(), OnExisting.SKIP, readAt, leases, unreadable);
+    }
+
+    private static boolean isCopied(KeyNode source, KeyNode target, Transfer.Kind kind) {
+        return kind != Transfer.Kind.MOVE
+                && source.value().equals(target.value())
+                && ((!source.expires() && !target.expires()) || Plan.sharesLease(source, target, kind));
+    }
+
+    private Set<Long> liveLeases(PlanTree tree) throws EtcdException, InterruptedException {
+        Optional<Revisions> revisions = keys.revisions();
+        Set<Long> live = new HashSet<>();
+        for (long lease : Plan.writtenLeases(tree).distinct().toList()) {
+            if (revisions.isPresent() && revisions.get().hasLease(lease)) {
+                live.add(lease);
+            }
+        }
+        return live;
+    }
+
+    /**
+     * Compares a file or a folder of files with this keyspace.
+     *
+     * @param directory the destination, as typed. An etcdctl file has absolute keys, which are moved into the directory
+     *     unless all of them are already in it
+     */
+    public Differences compareFile(Path file, KeyNaming naming, String directory, Scope scope)
+            throws UnfitFileException, EtcdException, InterruptedException {
+        Instant now = clock.instant();
+        FileContents contents = KeyFiles.read(file, naming.separator());
+        Bytes prefix = naming.prefix(directory);
+        Key top = naming.top(prefix);
+        KeyNaming.Wanted wanted = naming.wanted(contents, prefix, top, now);
+        return compare(
+                Transfer.to(Transfer.Kind.TAKE_OVER, top, top),
+                wanted.subtree(),
+                wanted.mayOmit(),
+                contents.losses().and(wanted.losses()),
+                scope);
+    }
+
+    /** Compares a directory of any keyspace with its target in this one. */
+    public Differences compareDirectory(KeyAccess source, Transfer.Kind kind, Transfer.Route route, Scope scope)
+            throws EtcdException, InterruptedException {
+        Subtree wanted = read(source, route.source(), bounds, _ -> {});
+        Predicate<Key> mayOmit = key -> route.mayComeFrom(key, wanted.unreadable())
+                || (wanted.omitsHiddenKeys() && isHiddenBelow(route.target(), key));
+        return compare(new Transfer(kind, List.of(route)), wanted, mayOmit, Losses.NONE, scope);
+    }
+
+    /** Whether a v2 listing of the directory would omit the key. */
+    private static boolean isHiddenBelow(Key directory, Key key) {
+        return !key.bytes().equals(directory.bytes())
+                && (V2Names.isHidden(key) || isHiddenBelow(directory, key.parent()));
+    }
+
+    /** Compares paths of a snapshot with the same paths in this keyspace. */
+    public Differences compareSnapshot(KeyAccess snapshot, List<Key> paths) throws EtcdException, InterruptedException {
+        Transfer transfer = new Transfer(
+                Transfer.Kind.FROM_SNAPSHOT,
+                paths.stream().map(path -> new Transfer.Route(path, path)).toList());
+        return new Differences(plan(snapshot, transfer, _ -> {}), Losses.NONE);
+    }
+
+    /** {@code mayOmit} tests whether a destination key may exist at the source although it was not listed. */
+    private Differences compare(Transfer transfer, Subtree wanted, Predicate<Key> mayOmit, Losses losses, Scope scope)
+            throws EtcdException, InterruptedException {
+        Plan plan = plan(transfer, new WantedEntries(List.of(wanted), List.of()));
+        if (scope == Scope.THERE) {
+            return new Differences(plan, losses);
+        }
+        try {
+            Subtree current = read(keys, transfer.routes().getFirst().target(), bounds, _ -> {});
+            List<KeyNode> extra = plan.tree().unlisted(current);
+            return new Differences(
+                    plan.withUnreadableTargets(current.unreadable()),
+                    extra.stream().filter(node -> !mayOmit.test(node.key())).toList(),
+                    extra.stream().filter(node -> mayOmit.test(node.key())).toList(),
+                    losses);
+        } catch (EtcdException failure) {
+            if (!isMissing(failure)) {
+                throw failure;
+            }
+            return new Differences(plan, losses);
+        }
+    }
+
+    private static Subtree read(KeyAccess source, Key top, Subtree.Bounds bounds, IntConsumer progress)
+            throws EtcdException, InterruptedException {
+        return Subtree.read(source, top, bounds, progress).withDirectories(top);
+    }
+}

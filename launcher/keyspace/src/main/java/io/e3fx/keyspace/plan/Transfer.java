@@ -1,0 +1,117 @@
+package io.e3fx.keyspace.plan;
+
+import io.e3fx.launcher.client.Key;
+import io.e3fx.launcher.client.KeyRange;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/** A request to move or copy keys, as routes from sources to targets. Immutable. */
+public record Transfer(Kind kind, List<Route> routes) {
+
+    public enum Kind {
+        MOVE,
+        COPY,
+        /** Deleted keys are created again. */
+        RESTORE,
+        /** A copy from another cluster, API or file, whose paths and lease IDs are unrelated to the destination's. */
+        TAKE_OVER,
+        /** A copy from a snapshot: a key keeps its lease if that exists here, and otherwise gets a new one. */
+        FROM_SNAPSHOT
+    }
+
+    /** A source key or subtree, and its new path. */
+    public record Route(Key source, Key target) {
+
+        /** Maps a key at or below the source to its target path. */
+        Key place(Key key) {
+            return key.moved(source, target);
+        }
+
+        /** Whether a key at or below the target may be the copy of a key in these ranges of the source. */
+        public boolean mayComeFrom(Key key, List<KeyRange> ranges) {
+            Key origin = key.moved(/* source= */ target, /* target= */ source);
+            // These mappings give several source keys the same target.
+            boolean isAmbiguous = source.isRoot() != target.isRoot() || source.separator() != target.separator();
+            return ranges.stream().anyMatch(range -> isAmbiguous || range.contains(origin));
+        }
+    }
+
+    /** Why a transfer is impossible. */
+    public enum Fault {
+        /** The root can be neither moved nor replaced. */
+        ROOT,
+        /** The source and the target are the same. */
+        SAME_PLACE,
+        /** A directory cannot be moved or copied into itself. */
+        INTO_ITSELF,
+        /** Two sources would have the same target. */
+        SAME_NAME
+    }
+
+    public Transfer {
+        routes = List.copyOf(routes);
+    }
+
+    /**
+     * Transfers the sources into a directory, keeping their names. A source nested in another moves with its ancestor.
+     *
+     * @param separator the destination's separator
+     */
+    public static Transfer into(Kind kind, List<Key> sources, Key directory, char separator) {
+        return new Transfer(
+                kind,
+                outermost(sources).stream()
+                        .map(source -> new Route(source, source.in(directory, separator)))
+                        .toList());
+    }
+
+    /** Transfers one key or directory to the given path. */
+    public static Transfer to(Kind kind, Key source, Key target) {
+        return new Transfer(kind, List.of(new Route(source, target)));
+    }
+
+    /** Returns the paths that are not nested in another of the given paths. */
+    public static List<Key> outermost(List<Key> paths) {
+        List<Key> kept = new ArrayList<>();
+        for (Key path : paths.stream().distinct().sorted().toList()) {
+            if (kept.stream().noneMatch(above -> path.isAtOrBelow(above))) {
+                kept.add(path);
+            }
+        }
+        return kept;
+    }
+
+    /** Returns why the transfer is impossible, if it is. Unlike a directory, a key may move below its own name. */
+    public Optional<Fault> fault(Predicate<Key> isDirectory) {
+        Set<Key> targets = new HashSet<>();
+        for (Route route : routes) {
+            if (route.source().isRoot() || route.target().isRoot()) {
+                return Optional.of(Fault.ROOT);
+            }
+            boolean isOneStore = kind != Kind.TAKE_OVER && kind != Kind.FROM_SNAPSHOT;
+            if (isOneStore && route.source().bytes().equals(route.target().bytes())) {
+                return Optional.of(Fault.SAME_PLACE);
+            }
+            if (isOneStore && route.target().isAtOrBelow(route.source()) && isDirectory.test(route.source())) {
+                return Optional.of(Fault.INTO_ITSELF);
+            }
+            if (!targets.add(route.target())) {
+                return Optional.of(Fault.SAME_NAME);
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Describes the source and the target in one line. */
+    public String subject() {
+        return routes.size() == 1
+                ? routes.getFirst().source() + " \u2192 " + routes.getFirst().target()
+                : routes.getFirst().source()
+                        + ", \u2026 \u2192 "
+                        + routes.getFirst().target().parent();
+    }
+}

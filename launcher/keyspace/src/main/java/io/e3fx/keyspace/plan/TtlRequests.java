@@ -1,0 +1,94 @@
+package io.e3fx.keyspace.plan;
+
+import io.e3fx.keyspace.v2.NodeWrites;
+import io.e3fx.launcher.client.Bytes;
+import io.e3fx.launcher.client.EtcdException;
+import io.e3fx.launcher.client.Key;
+import io.e3fx.launcher.client.KeyAccess;
+import io.e3fx.launcher.client.KeyNode;
+import io.e3fx.launcher.client.LostBytes;
+import io.e3fx.launcher.client.Ttl;
+import io.e3fx.launcher.client.Write;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Builds the writes that change a TTL. Writes to keys are guarded by the mod revision that was read; v2 cannot guard
+ * writes to directories. Stateless.
+ */
+public final class TtlRequests {
+
+    private static final Duration SHORTEST = Duration.ofSeconds(1);
+
+    /** Each path costs a round trip while the user waits for a dialog, and a search can select 10,000 keys. */
+    static final int MAX_PROBED_PATHS = 50;
+
+    private TtlRequests() {}
+
+    /** Sets the TTL and notifies watchers. */
+    public static Write set(KeyNode node, Duration time) {
+        return withTtl(node, Ttl.of(time));
+    }
+
+    /** Sets the TTL without notifying watchers. */
+    public static Write refresh(KeyNode node, Duration time) {
+        return new Write.SetTtl(node.key(), (Ttl.Seconds) Ttl.of(time), NodeWrites.unchanged(node));
+    }
+
+    /** Attaches the key to an existing lease. */
+    public static Write putOn(long lease, KeyNode node) {
+        return withTtl(node, new Ttl.OnLease(lease));
+    }
+
+    /** Removes the TTL. */
+    public static Write remove(KeyNode node) {
+        return withTtl(node, Ttl.NONE);
+    }
+
+    /** The time that remains until the expiration, plus {@code more}. */
+    public static Duration extended(Instant expiration, Duration more, Instant now) {
+        Duration whole =
+                expiration.isAfter(now) ? Duration.between(now, expiration).plus(more) : more;
+        return whole.compareTo(SHORTEST) < 0 ? SHORTEST : whole;
+    }
+
+    /**
+     * Whether a selection contains expiring keys.
+     *
+     * @param first the first key found with a TTL or lease
+     * @param hasUnread whether some paths were not read
+     */
+    public record Expiring(Optional<KeyNode> first, boolean hasUnread) {
+
+        /** False only if all of the selection is known to be permanent. */
+        public boolean isPossible() {
+            return first.isPresent() || hasUnread;
+        }
+    }
+
+    /** Reads the paths until one has a TTL or a lease, {@link #MAX_PROBED_PATHS} at most. Blocks. */
+    public static Expiring firstExpiring(KeyAccess keys, List<Key> paths) throws EtcdException, InterruptedException {
+        int count = Math.min(paths.size(), MAX_PROBED_PATHS);
+        for (int i = 0; i < count; i++) {
+            Optional<KeyNode> expiring = keys.read(paths.get(i)).node().filter(KeyNode::expires);
+            if (expiring.isPresent()) {
+                return new Expiring(expiring, i + 1 < paths.size());
+            }
+        }
+        return new Expiring(Optional.empty(), count < paths.size());
+    }
+
+    /**
+     * Whether setting the TTL could corrupt the value by writing back its lossy form. A refresh is safe, because it
+     * does not send the value.
+     */
+    public static boolean sendsLostBytes(KeyNode node) {
+        return node.value().filter(LostBytes::areIn).isPresent();
+    }
+
+    private static Write withTtl(KeyNode node, Ttl ttl) {
+        return NodeWrites.update(node, node.value().orElse(Bytes.EMPTY), ttl);
+    }
+}

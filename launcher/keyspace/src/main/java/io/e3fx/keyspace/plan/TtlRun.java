@@ -1,0 +1,128 @@
+package io.e3fx.keyspace.plan;
+
+import io.e3fx.keyspace.destination.FlatDestination;
+import io.e3fx.keyspace.task.Job;
+import io.e3fx.keyspace.task.MutationTask;
+import io.e3fx.keyspace.task.TaskFailure;
+import io.e3fx.keyspace.task.TaskReport;
+import io.e3fx.launcher.client.EtcdException;
+import io.e3fx.launcher.client.InFlight;
+import io.e3fx.launcher.client.Key;
+import io.e3fx.launcher.client.KeyAccess;
+import io.e3fx.launcher.client.KeyNode;
+import io.e3fx.launcher.client.Mutation;
+import io.e3fx.launcher.client.Scheduler;
+import io.e3fx.launcher.client.Write;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * Changes the TTL of several keys and directories. Reads each one first, and writes a key only if it is still
+ * unchanged.
+ */
+public final class TtlRun implements Job {
+
+    /** The TTL change to apply. Immutable. */
+    public sealed interface Change {
+        /** Sets the TTL, counting from now. */
+        record To(Duration time) implements Change {}
+
+        /** Extends the remaining TTL. Keys without a TTL are skipped. */
+        record Longer(Duration more) implements Change {}
+
+        /** Removes the TTL. */
+        record Forever() implements Change {}
+    }
+
+    /** Whether watchers are notified of the new TTL. */
+    public enum Notice {
+        TELL,
+        /**
+         * Uses {@code refresh=true}, which neither resends values nor notifies watchers. Ignored for {@link
+         * Change.Forever}.
+         */
+        QUIET
+    }
+
+    private final KeyAccess keys;
+    private final List<Key> paths;
+    private final Change change;
+    private final Notice notice;
+    private final OperationLimits limits;
+    private final Scheduler clock;
+
+    public TtlRun(
+            KeyAccess keys, List<Key> paths, Change change, Notice notice, OperationLimits limits, Scheduler clock) {
+        this.keys = keys;
+        this.paths = List.copyOf(paths);
+        this.change = change;
+        this.notice = notice;
+        this.limits = limits;
+        this.clock = clock;
+    }
+
+    @Override
+    public TaskReport run(Monitor monitor) {
+        MutationTask task = new MutationTask(keys, monitor, limits.requestsInFlight());
+        Map<Key, KeyNode> found = new ConcurrentHashMap<>();
+        InFlight.each(clock, paths, limits.requestsInFlight(), task::isOver, path -> {
+            try {
+                keys.read(path)
+                        .node()
+                        .ifPresentOrElse(
+                                node -> obstacle(node).ifPresentOrElse(task::skip, () -> found.put(path, node)),
+                                () -> task.skip(new TaskFailure.Changed(path, Optional.empty(), Optional.empty())));
+            } catch (EtcdException failure) {
+                task.skip(new TaskFailure.Failed(path, failure));
+            } catch (InterruptedException _) {
+                Thread.currentThread().interrupt();
+                task.stop();
+            }
+        });
+        List<KeyNode> nodes =
+                paths.stream().map(found::get).filter(Objects::nonNull).toList();
+        task.apply(
+                nodes.stream().map(node -> Mutation.Group.of(request(node))).toList(),
+                failed -> task.fail(MutationTask.failure(failed, Optional.of(nodes.get(failed.groupIndex())))));
+        TaskReport report = task.report();
+        // A task that was cancelled while reading has not registered all its steps.
+        boolean isCut = report.totalCount() < paths.size() && report.end() == TaskReport.End.COMPLETE;
+        return new TaskReport(
+                report.doneCount(),
+                paths.size(),
+                report.applied(),
+                report.failures(),
+                isCut ? TaskReport.End.CANCELLED : report.end());
+    }
+
+    private Optional<TaskFailure> obstacle(KeyNode node) {
+        if (change instanceof Change.Longer && node.expiration().isEmpty()) {
+            return Optional.of(
+                    node.expires() ? new TaskFailure.UnknownTtl(node.key()) : new TaskFailure.Permanent(node.key()));
+        }
+        if (keys.revisions().isPresent() && request(node) instanceof Write.Extension) {
+            return Optional.of(FlatDestination.ttlUnsupported(node.key()));
+        }
+        boolean isQuiet = notice == Notice.QUIET && !(change instanceof Change.Forever);
+        return !isQuiet && TtlRequests.sendsLostBytes(node)
+                ? Optional.of(new TaskFailure.LostBytes(node.key()))
+                : Optional.empty();
+    }
+
+    private Write request(KeyNode node) {
+        return switch (change) {
+            case Change.To(Duration time) -> timed(node, time);
+            case Change.Longer(Duration more) ->
+                timed(node, TtlRequests.extended(node.expiration().orElseThrow(), more, clock.instant()));
+            case Change.Forever _ -> TtlRequests.remove(node);
+        };
+    }
+
+    private Write timed(KeyNode node, Duration time) {
+        return notice == Notice.QUIET ? TtlRequests.refresh(node, time) : TtlRequests.set(node, time);
+    }
+}

@@ -1,0 +1,17 @@
+package io.e3fx.keyspace.plan;
+
+import io.e3fx.launcher.client.Subtree;
+import java.util.List;
+
+/**
+ * The sources of a transfer. Immutable.
+ *
+ * @param sources one subtree per route, with directories before their contents
+ * @param skippedFiles the local files that have no entry
+ */
+public record WantedEntries(List<Subtree> sources, List<String> skippedFiles) {
+    public WantedEntries {
+        sources = List.copyOf(sources);
+        skippedFiles = List.copyOf(skippedFiles);
+    }
+}

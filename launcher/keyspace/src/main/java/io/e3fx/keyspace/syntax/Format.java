@@ -1,0 +1,117 @@
+package io.e3fx.keyspace.syntax;
+
+import java.util.regex.Pattern;
+
+/** The text format of a value. */
+public enum Format {
+    JSON,
+    YAML,
+    XML,
+    /**
+     * Name-value lines, as in .env, INI, TOML, properties and unit files. Not validated, because there are too many
+     * dialects.
+     */
+    SETTINGS,
+    PLAIN;
+
+    /** The number of lines sampled to detect the format of a long value. */
+    private static final int LINES_LOOKED_AT = 200;
+
+    /** The number of characters sampled per line; none of the patterns needs more. */
+    private static final int CHARACTERS_LOOKED_AT = 200;
+
+    private static final Pattern YAML_LINE = Pattern.compile("(- .*|-|(- )*[^\\s:#\\[{&*!|>%@`][^:#]*:(\\s.*)?)");
+    private static final Pattern SETTING = Pattern.compile("\\[.*]\\s*|(export\\s+)?[^\\s=:]+\\s*=.*");
+
+    /** Matches a start that is unmistakably JSON, even if the rest is invalid. */
+    private static final Pattern JSON_START = Pattern.compile("[\\[\\s]*+\\{\\s*+\"[^\"\\n]*+\"\\s*+:");
+
+    /** Matches sequences that are typical of JSON Lines, templates and JSON with comments, but rare in plain JSON. */
+    private static final Pattern JSON_DIALECT = Pattern.compile("\\n\\{|\\s//|/\\*|\\$\\{|\\{\\{|\\{%");
+
+    /**
+     * Detects the format, defaulting to plain text. An invalid value is assigned a format only if its start is
+     * unambiguous. A single number, word or sentence is plain text.
+     */
+    public static Format of(String value) {
+        Format seen = atFirstSight(value);
+        boolean isSo = switch (seen) {
+            case YAML -> isRight(seen, value);
+            case XML -> value.stripLeading().startsWith("<?xml") || isRight(seen, value);
+            case JSON, SETTINGS, PLAIN -> true;
+        };
+        return isSo ? seen : PLAIN;
+    }
+
+    /** Guesses the format without parsing YAML or XML. This is fast, but may be wrong about those two. */
+    public static Format atFirstSight(String value) {
+        String text = value.strip();
+        if (text.isEmpty()) {
+            return PLAIN;
+        }
+        Format like = byFirst(text.charAt(0));
+        boolean isLikeIt = switch (like) {
+            case JSON -> isSurelyJson(text) || isRight(like, value);
+            case XML -> text.endsWith(">");
+            case YAML -> isMostly(YAML_LINE, text);
+            case SETTINGS, PLAIN -> false;
+        };
+        if (isLikeIt) {
+            return like;
+        }
+        return isMostly(SETTING, text) && !text.startsWith("#!") ? SETTINGS : PLAIN;
+    }
+
+    /**
+     * Detects the format of an edited value. A value that an edit made invalid retains its format.
+     *
+     * @param before the format before the edit
+     */
+    public static Format of(String value, Format before) {
+        Format now = of(value);
+        String text = value.strip();
+        if (now != PLAIN || text.isEmpty()) {
+            return now;
+        }
+        char first = text.charAt(0);
+        char last = text.charAt(text.length() - 1);
+        boolean isStillLikeIt = switch (before) {
+            case JSON -> byFirst(first) == JSON || last == '}' || last == ']';
+            case XML -> byFirst(first) == XML || last == '>';
+            case YAML -> byFirst(first) == JSON || isMostly(YAML_LINE, text);
+            case SETTINGS, PLAIN -> false;
+        };
+        return isStillLikeIt ? before : PLAIN;
+    }
+
+    private static Format byFirst(char first) {
+        return switch (first) {
+            case '{', '[' -> JSON;
+            case '<' -> XML;
+            default -> YAML;
+        };
+    }
+
+    private static boolean isSurelyJson(String text) {
+        char last = text.charAt(text.length() - 1);
+        return (last == '}' || last == ']')
+                && JSON_START.matcher(text).lookingAt()
+                && !JSON_DIALECT.matcher(text).find();
+    }
+
+    private static boolean isRight(Format format, String value) {
+        return !(Formats.check(format, value) instanceof FormatCheck.Invalid);
+    }
+
+    /** Whether most unindented lines match the pattern, ignoring comments and document markers. */
+    private static boolean isMostly(Pattern pattern, String text) {
+        long[] count = new long[2];
+        text.lines()
+                .filter(line -> !line.isBlank() && !Character.isWhitespace(line.charAt(0)))
+                .filter(line -> "#;".indexOf(line.charAt(0)) < 0 && !line.startsWith("---"))
+                .limit(LINES_LOOKED_AT)
+                .map(line -> line.substring(0, Math.min(line.length(), CHARACTERS_LOOKED_AT)))
+                .forEach(line -> count[pattern.matcher(line).matches() ? 1 : 0]++);
+        return count[1] > count[0] && text.indexOf('\n') >= 0;
+    }
+}

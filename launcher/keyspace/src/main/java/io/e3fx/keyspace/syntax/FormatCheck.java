@@ -1,0 +1,31 @@
+package io.e3fx.keyspace.syntax;
+
+/** The result of validating a value against its format. Immutable. */
+public sealed interface FormatCheck {
+
+    record Valid() implements FormatCheck {}
+
+    /**
+     * The value has a syntax error.
+     *
+     * @param line the 1-based line of the first error
+     * @param column the 1-based column of the first error
+     * @param message the parser's error message
+     */
+    record Invalid(int line, int column, String message) implements FormatCheck {}
+
+    /** The value was not validated. */
+    record Unchecked(Reason reason) implements FormatCheck {}
+
+    /** The reason why a value was not validated or reformatted. */
+    enum Reason {
+        /** More than {@link Formats#MOST_CHARACTERS}. */
+        TOO_LARGE,
+        /** Deeper than {@link Formats#DEEPEST}. */
+        TOO_DEEP,
+        /** The format has no syntax rules. */
+        NO_RULES,
+        /** Reformatting would change the value's meaning or drop its comments. */
+        WOULD_CHANGE
+    }
+}

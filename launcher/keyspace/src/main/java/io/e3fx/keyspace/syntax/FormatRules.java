@@ -1,0 +1,17 @@
+package io.e3fx.keyspace.syntax;
+
+/** Validates and reformats values of one format. Implementations are stateless. */
+interface FormatRules {
+
+    /** Validates the value's syntax. */
+    FormatCheck check(String value);
+
+    /** Pretty-prints the value, which must be valid. */
+    Reformatted pretty(String value);
+
+    /** Minifies the value, which must be valid. */
+    Reformatted minify(String value);
+
+    /** Whether two valid values are equivalent for every parser and have the same comments. */
+    boolean isSame(String value, String other);
+}

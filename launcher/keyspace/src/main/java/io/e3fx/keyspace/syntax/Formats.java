@@ -1,0 +1,105 @@
+package io.e3fx.keyspace.syntax;
+
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Validates, reformats and tokenizes values. The work is bounded for any input, but large values are slow, so do not
+ * call this on the FX thread. Stateless.
+ */
+public final class Formats {
+
+    /** Longer values are neither validated nor reformatted; they are not meant to be read by people. */
+    public static final int MOST_CHARACTERS = 8_000_000;
+
+    /** The parsers reject deeper nesting, which is unreadable anyway. This bounds recursion. */
+    public static final int DEEPEST = 200;
+
+    private static final String BYTE_ORDER_MARK = "\uFEFF";
+
+    private Formats() {}
+
+    /** Whether values of this format can be validated, and reformatted without changing their meaning. */
+    public static boolean hasRules(Format format) {
+        return rules(format).isPresent();
+    }
+
+    /** Validates the value's syntax. */
+    public static FormatCheck check(Format format, String value) {
+        if (value.length() > MOST_CHARACTERS) {
+            return new FormatCheck.Unchecked(FormatCheck.Reason.TOO_LARGE);
+        }
+        return rules(format)
+                .map(rules -> rules.check(value))
+                .orElseGet(() -> new FormatCheck.Unchecked(FormatCheck.Reason.NO_RULES));
+    }
+
+    /** Pretty-prints the value, preserving comments and the exact spelling of names, strings and numbers. */
+    public static Reformatted pretty(Format format, String value) {
+        return reformat(format, value, FormatRules::pretty);
+    }
+
+    /** Minifies the value without losing comments. */
+    public static Reformatted minify(Format format, String value) {
+        return reformat(format, value, FormatRules::minify);
+    }
+
+    /** Returns the tokens for syntax highlighting, in order. */
+    public static List<Token> tokens(Format format, String value) {
+        return switch (format) {
+            case JSON -> Tokens.json(value);
+            case YAML -> LineTokens.yaml(value);
+            case XML -> XmlTokens.of(value);
+            case SETTINGS -> LineTokens.settings(value);
+            case PLAIN -> List.of();
+        };
+    }
+
+    private static Optional<FormatRules> rules(Format format) {
+        return switch (format) {
+            case JSON -> Optional.of(new Json());
+            case YAML -> Optional.of(new Yaml());
+            case XML -> Optional.of(new Xml());
+            case SETTINGS, PLAIN -> Optional.empty();
+        };
+    }
+
+    private static Reformatted reformat(Format format, String value, Layout layout) {
+        return switch (check(format, value)) {
+            case FormatCheck.Valid _ -> {
+                FormatRules rules = rules(format).orElseThrow();
+                yield verified(rules, value, layout.apply(rules, value));
+            }
+            case FormatCheck.Invalid invalid -> new Reformatted.Broken(invalid);
+            case FormatCheck.Unchecked unchecked -> new Reformatted.Refused(unchecked.reason());
+        };
+    }
+
+    /** Accepts a reformatted text only if it parses to the same content as the original. */
+    private static Reformatted verified(FormatRules rules, String value, Reformatted result) {
+        if (!(result instanceof Reformatted.Done(String text))) {
+            return result;
+        }
+        String after = framed(value, text);
+        return rules.check(after) instanceof FormatCheck.Valid && rules.isSame(value, after)
+                ? new Reformatted.Done(after)
+                : new Reformatted.Refused(FormatCheck.Reason.WOULD_CHANGE);
+    }
+
+    /** Applies the original value's byte order mark and line endings to the text. */
+    private static String framed(String value, String text) {
+        String lines = text.replace("\r\n", "\n");
+        boolean isOpen = !value.endsWith("\n");
+        if (isOpen && lines.endsWith("\n")) {
+            lines = lines.substring(0, lines.length() - 1);
+        } else if (!isOpen && !lines.endsWith("\n")) {
+            lines += "\n";
+        }
+        return (value.startsWith(BYTE_ORDER_MARK) ? BYTE_ORDER_MARK : "")
+                + (value.contains("\r\n") ? lines.replace("\n", "\r\n") : lines);
+    }
+
+    private interface Layout {
+        Reformatted apply(FormatRules rules, String validValue);
+    }
+}

@@ -1,0 +1,150 @@
+package io.e3fx.keyspace.syntax;
+
+import java.util.Objects;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.StreamReadConstraints;
+import tools.jackson.core.json.JsonFactory;
+
+/** Validates JSON with Jackson. Reformatting changes only whitespace, so strings and numbers are preserved exactly. */
+final class Json implements FormatRules {
+
+    private static final int LONGEST_NUMBER = 10_000;
+    private static final String INDENT = "  ";
+    private static final JsonFactory FACTORY = JsonFactory.builder()
+            .streamReadConstraints(StreamReadConstraints.builder()
+                    .maxNestingDepth(Formats.DEEPEST)
+                    .maxStringLength(Formats.MOST_CHARACTERS)
+                    .maxNameLength(Formats.MOST_CHARACTERS)
+                    .maxNumberLength(LONGEST_NUMBER)
+                    .build())
+            .build();
+
+    @Override
+    public FormatCheck check(String value) {
+        try (JsonParser in = FACTORY.createParser(ObjectReadContext.empty(), value)) {
+            int depth = 0;
+            int roots = 0;
+            for (JsonToken token = in.nextToken(); token != null; token = in.nextToken()) {
+                if (depth == 0 && ++roots > 1) {
+                    return new FormatCheck.Invalid(
+                            in.currentTokenLocation().getLineNr(),
+                            in.currentTokenLocation().getColumnNr(),
+                            "Unexpected content after the top-level value");
+                }
+                depth += token.isStructStart() ? 1 : token.isStructEnd() ? -1 : 0;
+            }
+            return roots == 1 ? new FormatCheck.Valid() : new FormatCheck.Invalid(1, 1, "Expected a value");
+        } catch (JacksonException failure) {
+            int line = failure.getLocation() == null ? 1 : failure.getLocation().getLineNr();
+            int column =
+                    failure.getLocation() == null ? 1 : failure.getLocation().getColumnNr();
+            return new FormatCheck.Invalid(
+                    Math.max(1, line), Math.max(1, column), message(failure.getOriginalMessage()));
+        }
+    }
+
+    /** Strips Jackson's hints for programmers from an error message. */
+    private static String message(String original) {
+        return original.replaceAll(" *(?:\\(start marker at .*?\\)|\\(code \\d+[^)]*\\)|\\(from `[^)]*\\))", "")
+                .replaceAll(" \\(not recognized as one since .*|: enable `.*", "")
+                .replaceAll(" {2,}", " ")
+                .strip();
+    }
+
+    @Override
+    public Reformatted pretty(String value) {
+        StringBuilder out = new StringBuilder(value.length() + value.length() / 4);
+        int depth = 0;
+        int at = 0;
+        while (at < value.length()) {
+            char c = value.charAt(at);
+            switch (c) {
+                case '"' -> {
+                    int end = endOfString(value, at);
+                    out.append(value, at, end);
+                    at = end - 1;
+                }
+                case '{', '[' -> {
+                    int close = nextNonBlank(value, at + 1);
+                    out.append(c);
+                    if (value.charAt(close) == '}' || value.charAt(close) == ']') {
+                        out.append(value.charAt(close));
+                        at = close;
+                    } else {
+                        newLine(out, ++depth);
+                    }
+                }
+                case '}', ']' -> {
+                    newLine(out, --depth);
+                    out.append(c);
+                }
+                case ',' -> {
+                    out.append(c);
+                    newLine(out, depth);
+                }
+                case ':' -> out.append(": ");
+                case ' ', '\t', '\r', '\n' -> {}
+                default -> out.append(c);
+            }
+            at++;
+        }
+        return new Reformatted.Done(out.toString());
+    }
+
+    @Override
+    public Reformatted minify(String value) {
+        StringBuilder out = new StringBuilder(value.length());
+        int at = 0;
+        while (at < value.length()) {
+            char c = value.charAt(at);
+            int end = c == '"' ? endOfString(value, at) : at + 1;
+            if (!isBlank(c)) {
+                out.append(value, at, end);
+            }
+            at = end;
+        }
+        return new Reformatted.Done(out.toString());
+    }
+
+    @Override
+    public boolean isSame(String value, String other) {
+        try (JsonParser in = FACTORY.createParser(ObjectReadContext.empty(), value);
+                JsonParser second = FACTORY.createParser(ObjectReadContext.empty(), other)) {
+            JsonToken token;
+            do {
+                token = in.nextToken();
+                if (token != second.nextToken() || !Objects.equals(in.getString(), second.getString())) {
+                    return false;
+                }
+            } while (token != null);
+            return true;
+        }
+    }
+
+    private static void newLine(StringBuilder out, int depth) {
+        out.append('\n').append(INDENT.repeat(depth));
+    }
+
+    private static int endOfString(String value, int start) {
+        int at = start + 1;
+        while (value.charAt(at) != '"') {
+            at += value.charAt(at) == '\\' ? 2 : 1;
+        }
+        return at + 1;
+    }
+
+    private static int nextNonBlank(String value, int start) {
+        int at = start;
+        while (isBlank(value.charAt(at))) {
+            at++;
+        }
+        return at;
+    }
+
+    private static boolean isBlank(char c) {
+        return c == ' ' || c == '\t' || c == '\r' || c == '\n';
+    }
+}

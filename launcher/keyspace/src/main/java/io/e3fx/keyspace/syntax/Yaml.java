@@ -1,0 +1,297 @@
+package io.e3fx.keyspace.syntax;
+
+import java.util.HashSet;
+import java.util.Iterator;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
+import org.snakeyaml.engine.v2.api.DumpSettings;
+import org.snakeyaml.engine.v2.api.LoadSettings;
+import org.snakeyaml.engine.v2.api.StreamDataWriter;
+import org.snakeyaml.engine.v2.api.lowlevel.Parse;
+import org.snakeyaml.engine.v2.comments.CommentType;
+import org.snakeyaml.engine.v2.common.FlowStyle;
+import org.snakeyaml.engine.v2.common.ScalarStyle;
+import org.snakeyaml.engine.v2.emitter.Emitter;
+import org.snakeyaml.engine.v2.events.AliasEvent;
+import org.snakeyaml.engine.v2.events.CollectionStartEvent;
+import org.snakeyaml.engine.v2.events.CommentEvent;
+import org.snakeyaml.engine.v2.events.Event;
+import org.snakeyaml.engine.v2.events.ImplicitTuple;
+import org.snakeyaml.engine.v2.events.MappingStartEvent;
+import org.snakeyaml.engine.v2.events.NodeEvent;
+import org.snakeyaml.engine.v2.events.ScalarEvent;
+import org.snakeyaml.engine.v2.events.SequenceStartEvent;
+import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
+import org.snakeyaml.engine.v2.exceptions.ReaderException;
+import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
+
+/**
+ * Processes YAML as an event stream. No nodes are built and no aliases are expanded, so an alias bomb costs no more
+ * than any other value. Reformatted output is parsed again and rejected if its meaning differs.
+ */
+final class Yaml implements FormatRules {
+
+    /** Large enough that the emitter never wraps a line. */
+    private static final int WIDTH = Integer.MAX_VALUE / 2;
+
+    /**
+     * Matches unquoted scalars that some YAML version does not read as strings. For example, 22:22 is a number in 1.1.
+     */
+    private static final Pattern NO_TEXT = Pattern.compile(
+            "|~|=|<<|null|true|false|yes|no|on|off|y|n|[-+]?\\.(inf|nan)|[-+]?0[xob][0-9a-f_]*"
+                    + "|[-+]?[0-9.][0-9_,]*(:[0-5]?[0-9])*(\\.[0-9_]*)?(e[-+]?[0-9]+)?"
+                    + "|[0-9]{4}-[0-9]{1,2}-[0-9]{1,2}([t\\s].*)?",
+            Pattern.CASE_INSENSITIVE);
+
+    /** Omits the tag for both plain and quoted scalars. */
+    private static final ImplicitTuple WITHOUT_TAG = new ImplicitTuple(true, true);
+
+    /** Longer scalars count as strings, because the regular expression would recurse too deeply on them. */
+    private static final int LONGEST_NUMBER = 100;
+
+    @Override
+    public FormatCheck check(String value) {
+        try {
+            Set<String> anchors = new HashSet<>();
+            int depth = 0;
+            for (Event event : parse(value, false)) {
+                Optional<FormatCheck> problem = anchorProblem(event, anchors);
+                if (problem.isPresent()) {
+                    return problem.get();
+                }
+                depth += depthChange(event);
+                if (depth > Formats.DEEPEST) {
+                    return new FormatCheck.Unchecked(FormatCheck.Reason.TOO_DEEP);
+                }
+            }
+            return new FormatCheck.Valid();
+        } catch (MarkedYamlEngineException failure) {
+            String problem = String.valueOf(failure.getProblem());
+            // A missing colon or closing quote is noticed lines later; the context marks where the token starts.
+            boolean isUnfinished = problem.contains("could not find expected") || problem.contains("end of stream");
+            return (isUnfinished ? failure.getContextMark() : failure.getProblemMark())
+                    .map(mark -> new FormatCheck.Invalid(
+                            mark.getLine() + 1,
+                            mark.getColumn() + 1,
+                            isUnfinished ? problem + " " + failure.getContext() : problem))
+                    .orElseGet(() -> new FormatCheck.Invalid(1, 1, problem));
+        } catch (ReaderException failure) {
+            String before = value.substring(0, Math.max(0, value.indexOf(failure.getCodePoint())));
+            return new FormatCheck.Invalid(
+                    (int) (before + '?').lines().count(),
+                    before.length() - before.lastIndexOf('\n'),
+                    String.valueOf(failure.getMessage()));
+        } catch (YamlEngineException failure) {
+            return new FormatCheck.Invalid(1, 1, String.valueOf(failure.getMessage()));
+        }
+    }
+
+    private static Optional<FormatCheck> anchorProblem(Event event, Set<String> anchors) {
+        if (event instanceof AliasEvent alias) {
+            String name = String.valueOf(alias.getAlias());
+            return anchors.contains(name)
+                    ? Optional.empty()
+                    : event.getStartMark()
+                            .map(mark -> new FormatCheck.Invalid(
+                                    mark.getLine() + 1, mark.getColumn() + 1, "Undefined anchor: " + name));
+        }
+        if (event instanceof NodeEvent node) {
+            node.getAnchor().ifPresent(anchor -> anchors.add(String.valueOf(anchor)));
+        }
+        return Optional.empty();
+    }
+
+    private static int depthChange(Event event) {
+        return switch (event.getEventId()) {
+            case MappingStart, SequenceStart -> 1;
+            case MappingEnd, SequenceEnd -> -1;
+            default -> 0;
+        };
+    }
+
+    @Override
+    public Reformatted pretty(String value) {
+        DumpSettings settings = DumpSettings.builder()
+                .setDumpComments(true)
+                .setIndent(2)
+                .setIndicatorIndent(2)
+                .setIndentWithIndicator(true)
+                .setWidth(WIDTH)
+                .setMaxSimpleKeyLength(LONGEST_NAME)
+                .build();
+        return emit(events(value, true), settings);
+    }
+
+    @Override
+    public Reformatted minify(String value) {
+        DumpSettings settings = DumpSettings.builder()
+                .setWidth(WIDTH)
+                .setMaxSimpleKeyLength(LONGEST_NAME)
+                .build();
+        return emit(events(value, false).map(Yaml::inOneLine), settings);
+    }
+
+    private static Event inOneLine(Event event) {
+        return switch (event) {
+            case MappingStartEvent start ->
+                new MappingStartEvent(
+                        start.getAnchor(),
+                        start.getTag(),
+                        start.isImplicit(),
+                        FlowStyle.FLOW,
+                        start.getStartMark(),
+                        start.getEndMark());
+            case SequenceStartEvent start ->
+                new SequenceStartEvent(
+                        start.getAnchor(),
+                        start.getTag(),
+                        start.isImplicit(),
+                        FlowStyle.FLOW,
+                        start.getStartMark(),
+                        start.getEndMark());
+            case ScalarEvent scalar when isNothing(scalar) -> with(scalar, "null", scalar.getScalarStyle());
+            case ScalarEvent scalar when isBlock(scalar) -> with(scalar, scalar.getValue(), ScalarStyle.DOUBLE_QUOTED);
+            default -> event;
+        };
+    }
+
+    private static ScalarEvent with(ScalarEvent scalar, String value, ScalarStyle style) {
+        return new ScalarEvent(
+                scalar.getAnchor(),
+                scalar.getTag(),
+                scalar.getTag().isEmpty() ? WITHOUT_TAG : scalar.getImplicit(),
+                value,
+                style,
+                scalar.getStartMark(),
+                scalar.getEndMark());
+    }
+
+    private static boolean isBlock(ScalarEvent scalar) {
+        return scalar.getScalarStyle() == ScalarStyle.LITERAL || scalar.getScalarStyle() == ScalarStyle.FOLDED;
+    }
+
+    /** Whether the scalar is an omitted value. */
+    private static boolean isNothing(ScalarEvent scalar) {
+        return scalar.isPlain()
+                && scalar.getTag().isEmpty()
+                && scalar.getValue().isEmpty();
+    }
+
+    /** YAML's limit for a key that is on the same line as its value. */
+    private static final int LONGEST_NAME = 1024;
+
+    private static Reformatted emit(Stream<Event> events, DumpSettings settings) {
+        StringBuilder out = new StringBuilder();
+        StreamDataWriter writer = new StreamDataWriter() {
+            @Override
+            public void write(String text) {
+                out.append(text);
+            }
+
+            @Override
+            public void write(String text, int from, int length) {
+                out.append(text, from, from + length);
+            }
+        };
+        try {
+            Emitter emitter = new Emitter(settings, writer);
+            events.forEach(emitter::emit);
+            return new Reformatted.Done(out.toString());
+        } catch (YamlEngineException _) {
+            return new Reformatted.Refused(FormatCheck.Reason.WOULD_CHANGE);
+        }
+    }
+
+    @Override
+    public boolean isSame(String value, String other) {
+        try {
+            Iterator<Event> events = counted(value);
+            Iterator<Event> others = counted(other);
+            while (events.hasNext() && others.hasNext()) {
+                if (!isSame(events.next(), others.next())) {
+                    return false;
+                }
+            }
+            return events.hasNext() == others.hasNext();
+        } catch (YamlEngineException _) {
+            // The parser fails on comments in unusual positions.
+            return false;
+        }
+    }
+
+    /** Returns all events except blank lines. */
+    private static Iterator<Event> counted(String value) {
+        return events(value, true)
+                .filter(event ->
+                        !(event instanceof CommentEvent comment) || comment.getCommentType() != CommentType.BLANK_LINE)
+                .iterator();
+    }
+
+    private static boolean isSame(Event event, Event other) {
+        if (event.getEventId() != other.getEventId()) {
+            return false;
+        }
+        if (event instanceof NodeEvent node && !node.getAnchor().equals(((NodeEvent) other).getAnchor())) {
+            return false;
+        }
+        return switch (event) {
+            case ScalarEvent scalar -> isSame(scalar, (ScalarEvent) other);
+            case CollectionStartEvent start -> start.getTag().equals(((CollectionStartEvent) other).getTag());
+            case CommentEvent comment ->
+                comment.getValue()
+                        .strip()
+                        .equals(((CommentEvent) other).getValue().strip());
+            default -> true;
+        };
+    }
+
+    private static boolean isSame(ScalarEvent scalar, ScalarEvent other) {
+        if (isNothing(scalar) || isNothing(other)) {
+            return isNull(scalar) && isNull(other);
+        }
+        return scalar.getTag().equals(other.getTag())
+                && scalar.getValue().equals(other.getValue())
+                && (scalar.isPlain() == other.isPlain() || scalar.getTag().isPresent() || isText(scalar.getValue()));
+    }
+
+    private static boolean isNull(ScalarEvent scalar) {
+        return isNothing(scalar) || (scalar.isPlain() && scalar.getValue().equals("null"));
+    }
+
+    /** Whether every YAML version reads this as a string, quoted or not. */
+    private static boolean isText(String value) {
+        return value.length() > LONGEST_NUMBER || !NO_TEXT.matcher(value).matches();
+    }
+
+    private static Stream<Event> events(String value, boolean withComments) {
+        return StreamSupport.stream(parse(value, withComments).spliterator(), false)
+                .map(Yaml::asReadElsewhere);
+    }
+
+    /**
+     * Removes the line break that this parser, unlike others, appends to a block scalar when the input ends without
+     * one. That is the only case in which a block scalar ends at a column other than 0.
+     */
+    private static Event asReadElsewhere(Event event) {
+        if (!(event instanceof ScalarEvent scalar)) {
+            return event;
+        }
+        String value = scalar.getValue();
+        boolean hasEndAdded = isBlock(scalar)
+                && value.endsWith("\n")
+                && scalar.getEndMark().filter(mark -> mark.getColumn() > 0).isPresent();
+        return with(scalar, hasEndAdded ? value.substring(0, value.length() - 1) : value, scalar.getScalarStyle());
+    }
+
+    private static Iterable<Event> parse(String value, boolean withComments) {
+        LoadSettings settings = LoadSettings.builder()
+                .setLabel("value")
+                .setCodePointLimit(Formats.MOST_CHARACTERS)
+                .setParseComments(withComments)
+                .build();
+        return new Parse(settings).parseString(value);
+    }
+}

@@ -1,0 +1,18 @@
+package io.e3fx.keyspace.task;
+
+/** A cancellable operation on many keys that reports its progress. */
+@FunctionalInterface
+public interface Job {
+
+    /** Receives progress and signals cancellation. Thread-safe. */
+    interface Monitor {
+        /** Whether the user has cancelled the job. Checked before each step; steps in flight still complete. */
+        boolean isCancelled();
+
+        /** Reports the number of completed steps. The total may grow. */
+        void progress(int doneCount, int totalCount);
+    }
+
+    /** Runs the job and blocks until it has finished. */
+    TaskReport run(Monitor monitor);
+}

@@ -1,0 +1,112 @@
+package io.e3fx.keyspace.task;
+
+import io.e3fx.launcher.client.Guard;
+import io.e3fx.launcher.client.Key;
+import io.e3fx.launcher.client.Write;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Counts the keys that an operation affects, by effect. Provides the wording for all task confirmations and results.
+ * Immutable.
+ */
+public record KeyTally(Map<Effect, Integer> counts) {
+    public static final KeyTally NONE = new KeyTally(Map.of());
+
+    /** The effects on a key, in display order. */
+    public enum Effect {
+        MOVE,
+        /** A moved key replaces another one. */
+        REPLACE,
+        CREATE,
+        UPDATE,
+        DELETE,
+        /** A directory is deleted with an unknown number of keys. */
+        DELETE_TREE,
+        /** A v2 directory itself is written. Displayed only if there is no other effect. */
+        DIRECTORY
+    }
+
+    public KeyTally {
+        counts = Map.copyOf(counts);
+    }
+
+    public static KeyTally of(Effect effect, int count) {
+        return count == 0 ? NONE : new KeyTally(Map.of(effect, count));
+    }
+
+    /**
+     * The effects of the writes of one group.
+     *
+     * @param treeKeyCounts how many keys the deleted directories have, where that is known
+     */
+    public static KeyTally of(List<Write> writes, Map<Key, Integer> treeKeyCounts) {
+        return writes.stream()
+                .map(write -> of(write, treeKeyCounts))
+                .reduce(NONE, KeyTally::and)
+                .asGroup();
+    }
+
+    private static KeyTally of(Write write, Map<Key, Integer> treeKeyCounts) {
+        return switch (write) {
+            case Write.Put put -> of(put.guard().equals(Guard.ABSENT) ? Effect.CREATE : Effect.UPDATE, 1);
+            case Write.Append _ -> of(Effect.CREATE, 1);
+            case Write.SetTtl _ -> of(Effect.UPDATE, 1);
+            case Write.Delete _ -> of(Effect.DELETE, 1);
+            case Write.DeletePrefix tree -> {
+                int keys = treeKeyCounts.getOrDefault(tree.key(), 0);
+                yield keys > 0 ? of(Effect.DELETE, keys) : of(Effect.DELETE_TREE, 1);
+            }
+            case Write.Extension _ -> of(Effect.DIRECTORY, 1);
+        };
+    }
+
+    /** One put and one delete that are applied together move a key, and may replace another one. */
+    public KeyTally asGroup() {
+        boolean isMove = count(Effect.DELETE) == 1 && count(Effect.CREATE) + count(Effect.UPDATE) == 1;
+        return isMove ? of(Effect.MOVE, 1).and(of(Effect.REPLACE, count(Effect.UPDATE))) : this;
+    }
+
+    public KeyTally and(KeyTally other) {
+        Map<Effect, Integer> sum = new EnumMap<>(Effect.class);
+        sum.putAll(counts);
+        other.counts.forEach((effect, count) -> sum.merge(effect, count, Integer::sum));
+        sum.values().removeIf(count -> count == 0);
+        return new KeyTally(sum);
+    }
+
+    /** How many keys have this effect. */
+    public int count(Effect effect) {
+        return counts.getOrDefault(effect, 0);
+    }
+
+    /** Whether any existing key is overwritten, moved or deleted. */
+    public boolean isDestructive() {
+        return Stream.of(Effect.MOVE, Effect.UPDATE, Effect.DELETE, Effect.DELETE_TREE)
+                .anyMatch(counts::containsKey);
+    }
+
+    /** Describes the planned effects: "Create 1 key, delete 2 keys". */
+    public String planned(Messages texts) {
+        return text("", texts);
+    }
+
+    /** Describes the applied effects: "Created 1 key, deleted 2 keys". */
+    public String done(Messages texts) {
+        return text(".done", texts);
+    }
+
+    private String text(String tense, Messages texts) {
+        String text = counts.isEmpty()
+                ? texts.get("tally.none" + tense)
+                : Stream.of(Effect.values())
+                        .filter(effect -> count(effect) > 0 && (effect != Effect.DIRECTORY || counts.size() == 1))
+                        .map(effect -> texts.get("tally." + effect + tense, count(effect)))
+                        .collect(Collectors.joining(texts.get("tally.between")));
+        return text.substring(0, 1).toUpperCase(Locale.ROOT) + text.substring(1);
+    }
+}

@@ -1,0 +1,170 @@
+package io.e3fx.keyspace.task;
+
+import io.e3fx.launcher.client.EtcdException;
+import io.e3fx.launcher.client.Guard;
+import io.e3fx.launcher.client.Key;
+import io.e3fx.launcher.client.KeyAccess;
+import io.e3fx.launcher.client.KeyNode;
+import io.e3fx.launcher.client.Mutation;
+import io.e3fx.launcher.client.Mutation.Group;
+import io.e3fx.launcher.client.WriteOutcome;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+
+/**
+ * Applies the mutations of a task and keeps its report. With transactions a step is a group, such as one moved key;
+ * without them it is a write. Thread-safe.
+ */
+public final class MutationTask {
+
+    private final KeyAccess keys;
+    private final Job.Monitor monitor;
+    private final int maxInFlight;
+    private final List<TaskFailure> failures = new ArrayList<>();
+    private final Map<Key, Integer> keyCounts = new ConcurrentHashMap<>();
+    private KeyTally tally = KeyTally.NONE;
+    private int doneCount;
+    private int totalCount;
+    private volatile boolean isStopped;
+
+    public MutationTask(KeyAccess keys, Job.Monitor monitor, int maxInFlight) {
+        this.keys = keys;
+        this.monitor = monitor;
+        this.maxInFlight = maxInFlight;
+    }
+
+    /** Whether groups are atomic and directories are only prefixes. */
+    public boolean hasTransactions() {
+        return keys.revisions().isPresent();
+    }
+
+    /**
+     * Adds the groups as steps and applies them.
+     *
+     * @param notDone receives each write that was not applied, and calls {@link #fail}, {@link #done} or {@link #drop}
+     */
+    public void apply(List<Group> groups, Consumer<Mutation.Step> notDone) {
+        apply(groups, Map.of(), notDone);
+    }
+
+    /** Adds and applies the groups, counting each deleted directory as the given number of keys in the report. */
+    public void apply(List<Group> groups, Map<Key, Integer> treeKeyCounts, Consumer<Mutation.Step> notDone) {
+        apply(groups, treeKeyCounts, notDone, _ -> {});
+    }
+
+    /** Also reports the applied writes of each request. */
+    public void apply(
+            List<Group> groups,
+            Map<Key, Integer> treeKeyCounts,
+            Consumer<Mutation.Step> notDone,
+            Consumer<List<Mutation.Step>> applied) {
+        keyCounts.putAll(treeKeyCounts);
+        Queue<Mutation.Step> written = new ConcurrentLinkedQueue<>();
+        count(
+                0,
+                hasTransactions()
+                        ? groups.size()
+                        : groups.stream()
+                                .mapToInt(group -> group.writes().size())
+                                .sum());
+        keys.apply(new Mutation(groups), maxInFlight, this::isOver, results -> {
+            List<Mutation.Step> done = new ArrayList<>();
+            results.forEach(write -> {
+                if (write.outcome() instanceof WriteOutcome.Applied) {
+                    done.add(write);
+                } else {
+                    notDone.accept(write);
+                }
+            });
+            applied.accept(done);
+            written.addAll(done);
+            count((int) done.stream().map(Mutation.Step::groupIndex).distinct().count(), 0);
+        });
+        written.stream()
+                .collect(Collectors.groupingBy(
+                        Mutation.Step::groupIndex, Collectors.mapping(Mutation.Step::write, Collectors.toList())))
+                .values()
+                .forEach(writes -> add(KeyTally.of(writes, treeKeyCounts)));
+    }
+
+    private synchronized void add(KeyTally more) {
+        tally = tally.and(more);
+    }
+
+    /** Adds a step that cannot be done. */
+    public void skip(TaskFailure failure) {
+        count(0, 1);
+        fail(failure);
+    }
+
+    /** Reports why a step was not done. */
+    public synchronized void fail(TaskFailure failure) {
+        failures.add(failure);
+        isStopped |= failure.endsAll();
+    }
+
+    /** Counts a step as done. */
+    public void done() {
+        count(1, 0);
+    }
+
+    /** Removes a step from the total because other steps replace it. */
+    public void drop() {
+        count(0, -1);
+    }
+
+    /** Prevents further steps from starting. */
+    public synchronized void stop() {
+        isStopped = true;
+    }
+
+    /** Whether the task was stopped or cancelled. */
+    public boolean isOver() {
+        return isStopped || monitor.isCancelled();
+    }
+
+    /** Returns a report of the steps so far. */
+    public synchronized TaskReport report() {
+        TaskReport.End end = isStopped
+                ? TaskReport.End.STOPPED
+                : monitor.isCancelled() && doneCount < totalCount ? TaskReport.End.CANCELLED : TaskReport.End.COMPLETE;
+        int failedCount = failures.stream()
+                .mapToInt(failure -> Math.max(1, keyCounts.getOrDefault(failure.key(), 1)))
+                .sum();
+        return new TaskReport(doneCount, totalCount, tally, failures, failedCount, end);
+    }
+
+    /**
+     * Why a write was not applied.
+     *
+     * @param wanted what the key should have become; absent for a delete
+     */
+    public static TaskFailure failure(Mutation.Step failed, Optional<KeyNode> wanted) {
+        Key key = failed.write().key();
+        return switch (failed.outcome()) {
+            case WriteOutcome.Applied _ -> throw new IllegalArgumentException("not a failure");
+            case WriteOutcome.Conflict conflict ->
+                failed.write().guard().equals(Guard.ABSENT)
+                        ? new TaskFailure.Exists(key)
+                        : new TaskFailure.Changed(key, wanted, conflict.current());
+            case WriteOutcome.Unknown _ -> new TaskFailure.Unknown(key);
+            case WriteOutcome.Rejected(EtcdException failure) ->
+                failure.is(EtcdException.Reason.NOT_FOUND)
+                        ? new TaskFailure.Changed(key, wanted, Optional.empty())
+                        : new TaskFailure.Failed(key, failure);
+        };
+    }
+
+    private synchronized void count(int moreDone, int moreSteps) {
+        doneCount += moreDone;
+        totalCount += moreSteps;
+        monitor.progress(doneCount, totalCount);
+    }
+}

@@ -1,0 +1,97 @@
+package io.e3fx.keyspace.task;
+
+import io.e3fx.launcher.client.EtcdException;
+import io.e3fx.launcher.client.Key;
+import io.e3fx.launcher.client.KeyNode;
+import io.e3fx.launcher.client.RefusedException;
+import java.util.Optional;
+
+/** The reason why a task left a key unchanged. Immutable. */
+public sealed interface TaskFailure {
+
+    Key key();
+
+    /**
+     * The key was modified after it was read.
+     *
+     * @param wanted the intended state; absent for a delete
+     * @param now the current state; absent if the key does not exist or could not be read
+     */
+    record Changed(Key key, Optional<KeyNode> wanted, Optional<KeyNode> now) implements TaskFailure {}
+
+    /** A key or directory with that name already exists. */
+    record Exists(Key key) implements TaskFailure {}
+
+    /**
+     * The plan excludes the key.
+     *
+     * @param cause the key itself, or the ancestor that blocks it
+     */
+    record Blocked(Key key, Reason reason, Key cause) implements TaskFailure {
+        /** Why a key is excluded. */
+        public enum Reason {
+            /** v2: a key exists where a directory is needed. */
+            KEY,
+            /** v2: a directory exists, or is needed, where the key would be. */
+            DIRECTORY,
+            /** v2 would store the key under another name. */
+            NAME,
+            /** v2 cannot return a value that is not valid UTF-8. */
+            BINARY,
+            /** Another key of the plan has the same destination. */
+            DUPLICATE,
+            /** The user may not read the destination key. */
+            UNREADABLE,
+            /** The key exists at the destination, but it is unknown whether it exists at the source. */
+            UNKNOWN_AT_SOURCE
+        }
+
+        /** Creates a failure caused by the key itself. */
+        public Blocked(Key key, Reason reason) {
+            this(key, reason, key);
+        }
+    }
+
+    /** The directory is not empty although nothing is listed in it: hidden keys remain. */
+    record HiddenRemain(Key key) implements TaskFailure {}
+
+    /** The key expired before it was processed. */
+    record RanOut(Key key) implements TaskFailure {}
+
+    /** The key has a lease whose TTL could not be read. */
+    record UnknownTtl(Key key) implements TaskFailure {}
+
+    /** The key has no TTL to extend. */
+    record Permanent(Key key) implements TaskFailure {}
+
+    /** Rewriting the value would destroy non-UTF-8 bytes that the API did not return. */
+    record LostBytes(Key key) implements TaskFailure {}
+
+    /** The change cannot be undone. */
+    record Impossible(Key key, UndoRefusal refusal) implements TaskFailure {}
+
+    /** The cluster rejected the request or was unreachable. */
+    record Failed(Key key, EtcdException failure) implements TaskFailure {}
+
+    /** The write was sent, but no response arrived. */
+    record Unknown(Key key) implements TaskFailure {}
+
+    /**
+     * Whether the remaining keys would fail too, for example because the cluster is unreachable or its ID has changed.
+     */
+    default boolean endsAll() {
+        return switch (this) {
+            case Failed(var _, EtcdException failure) -> !(failure instanceof RefusedException);
+            case Changed _,
+                    Exists _,
+                    Blocked _,
+                    HiddenRemain _,
+                    RanOut _,
+                    UnknownTtl _,
+                    Permanent _,
+                    LostBytes _,
+                    Impossible _,
+                    Unknown _ -> false;
+        };
+    }
+}

@@ -1,0 +1,38 @@
+package io.e3fx.keyspace.task;
+
+import java.util.List;
+
+/**
+ * The result of a task. Immutable.
+ *
+ * @param doneCount the number of completed steps
+ * @param totalCount the number of planned steps
+ * @param applied the effects of the completed steps
+ * @param failures the steps that were processed but not applied
+ * @param failedCount the number of keys in the failures, including the keys of a directory that was not deleted
+ */
+public record TaskReport(
+        int doneCount, int totalCount, KeyTally applied, List<TaskFailure> failures, int failedCount, End end) {
+
+    public enum End {
+        /** Every step was processed, although some may have failed. */
+        COMPLETE,
+        /** The user cancelled the task. */
+        CANCELLED,
+        /** The task stopped after a failure, because the remaining steps would fail too or must not follow it. */
+        STOPPED
+    }
+
+    public TaskReport {
+        failures = List.copyOf(failures);
+    }
+
+    /** A report in which each failure is about one key. */
+    public TaskReport(int doneCount, int totalCount, KeyTally applied, List<TaskFailure> failures, End end) {
+        this(doneCount, totalCount, applied, failures, failures.size(), end);
+    }
+
+    public boolean isAllDone() {
+        return end == End.COMPLETE && failures.isEmpty();
+    }
+}

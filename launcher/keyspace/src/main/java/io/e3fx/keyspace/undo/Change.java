@@ -1,0 +1,162 @@
+package io.e3fx.keyspace.undo;
+
+import io.e3fx.keyspace.task.KeyTally;
+import io.e3fx.keyspace.task.UndoRefusal;
+import io.e3fx.keyspace.v2.DirectoryCapture;
+import io.e3fx.keyspace.v2.NodeWrites;
+import io.e3fx.launcher.client.Action;
+import io.e3fx.launcher.client.Bytes;
+import io.e3fx.launcher.client.Event;
+import io.e3fx.launcher.client.Guard;
+import io.e3fx.launcher.client.Key;
+import io.e3fx.launcher.client.KeyNode;
+import io.e3fx.launcher.client.Write;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A change to one key or directory. Immutable.
+ *
+ * @param at when the response arrived, by the local clock
+ * @param before the previous state; absent if the key did not exist
+ * @param after the new state; absent if the key was deleted
+ * @param modRevision the revision of the change; 0 if unknown
+ * @param refusal why the change cannot be undone; absent if it can
+ */
+public record Change(
+        Instant at,
+        Action action,
+        Key key,
+        Optional<KeyNode> before,
+        Optional<KeyNode> after,
+        long modRevision,
+        Optional<UndoRefusal> refusal) {
+
+    /** The kind of change, as shown to the user. */
+    public enum Kind {
+        KEY_CREATED,
+        VALUE_CHANGED,
+        TIME_CHANGED,
+        KEY_DELETED,
+        DIRECTORY_CREATED,
+        DIRECTORY_DELETED,
+        UNANSWERED
+    }
+
+    public Kind kind() {
+        if (before.isEmpty() && after.isEmpty()) {
+            if (refusal.equals(Optional.of(UndoRefusal.OUTCOME_UNKNOWN))) {
+                return Kind.UNANSWERED;
+            }
+            return action.isRemoval() ? Kind.DIRECTORY_DELETED : Kind.VALUE_CHANGED;
+        }
+        if (after.isEmpty()) {
+            return before.get().isDirectory() ? Kind.DIRECTORY_DELETED : Kind.KEY_DELETED;
+        }
+        boolean isDirectory = after.get().isDirectory();
+        if (before.isEmpty() || before.get().isDirectory() != isDirectory) {
+            return isDirectory ? Kind.DIRECTORY_CREATED : Kind.KEY_CREATED;
+        }
+        return isDirectory || before.get().value().equals(after.get().value()) ? Kind.TIME_CHANGED : Kind.VALUE_CHANGED;
+    }
+
+    /** Creates a change from the response to a write. */
+    static Change of(Event event, Instant at) {
+        boolean isRemoval = event.action().isRemoval();
+        boolean isOtherKind = !isRemoval
+                && event.prevNode().isPresent()
+                && event.prevNode().get().isDirectory() != event.node().isDirectory();
+        return new Change(
+                at,
+                event.action(),
+                event.node().key(),
+                event.prevNode(),
+                isRemoval ? Optional.empty() : Optional.of(event.node()),
+                event.node().modRevision(),
+                isOtherKind ? Optional.of(UndoRefusal.OTHER_KIND) : Optional.empty());
+    }
+
+    /** Creates the changes of a recursive v2 delete. */
+    static List<Change> removed(Event event, DirectoryCapture captured, Instant at) {
+        if (captured.refusal().isPresent()) {
+            return List.of(of(event, at).withRefusal(captured.refusal().get()));
+        }
+        return captured.nodes().stream()
+                .map(node -> new Change(
+                        at,
+                        event.action(),
+                        node.key(),
+                        Optional.of(node),
+                        Optional.empty(),
+                        event.node().modRevision(),
+                        Optional.empty()))
+                .toList();
+    }
+
+    /** Creates the change for a write whose outcome is unknown. */
+    static Change unknown(Write write, Instant at) {
+        return unknown(action(write), write.key(), at);
+    }
+
+    /** Creates the change for a raw request whose outcome is unknown. */
+    static Change unknown(Action action, Key key, Instant at) {
+        return new Change(
+                at, action, key, Optional.empty(), Optional.empty(), 0, Optional.of(UndoRefusal.OUTCOME_UNKNOWN));
+    }
+
+    /** Returns the write that reproduces this change from the previous state; absent if neither state is known. */
+    public Optional<Write> request() {
+        return switch (kind()) {
+            case DIRECTORY_DELETED -> before.map(_ -> new Write.DeletePrefix(key));
+            case KEY_DELETED -> before.map(NodeWrites::delete);
+            case KEY_CREATED, DIRECTORY_CREATED -> after.map(node -> NodeWrites.create(node, node.sameTtl()));
+            case VALUE_CHANGED, TIME_CHANGED, UNANSWERED ->
+                after.map(node ->
+                        NodeWrites.update(before.orElseThrow(), node.value().orElse(Bytes.EMPTY), node.sameTtl()));
+        };
+    }
+
+    /** The state that an undo or redo restores; absent if it deletes the key. */
+    Optional<KeyNode> target(Journal.Direction direction) {
+        return direction == Journal.Direction.UNDO ? before : after;
+    }
+
+    /** How a confirmation counts the undo or redo. */
+    KeyTally.Effect effect(Journal.Direction direction) {
+        if (before.or(this::after).filter(KeyNode::isDirectory).isPresent()) {
+            return KeyTally.Effect.DIRECTORY;
+        }
+        if (before.isPresent() && after.isPresent()) {
+            return KeyTally.Effect.UPDATE;
+        }
+        return target(direction).isPresent() ? KeyTally.Effect.CREATE : KeyTally.Effect.DELETE;
+    }
+
+    Change withRefusal(UndoRefusal why) {
+        return new Change(at, action, key, before, after, modRevision, Optional.of(why));
+    }
+
+    /** Estimates memory use as the size of the key and both values, in bytes. */
+    long size() {
+        return key.bytes().size() + size(before) + size(after);
+    }
+
+    private static long size(Optional<KeyNode> node) {
+        return node.flatMap(KeyNode::value).map(Bytes::size).orElse(0);
+    }
+
+    private static Action action(Write write) {
+        boolean isCompared = write.guard() instanceof Guard.Matches;
+        if (write.isDelete()) {
+            return isCompared ? Action.COMPARE_AND_DELETE : Action.DELETE;
+        }
+        if (write instanceof Write.SetTtl || write.guard().equals(Guard.PRESENT)) {
+            return Action.UPDATE;
+        }
+        if (write instanceof Write.Append || write.guard().equals(Guard.ABSENT)) {
+            return Action.CREATE;
+        }
+        return isCompared ? Action.COMPARE_AND_SWAP : Action.SET;
+    }
+}

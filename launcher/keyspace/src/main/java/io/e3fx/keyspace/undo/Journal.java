@@ -1,0 +1,173 @@
+package io.e3fx.keyspace.undo;
+
+import io.e3fx.keyspace.task.TaskLabel;
+import io.e3fx.keyspace.v2.NodeVersion;
+import io.e3fx.launcher.client.KeyNode;
+import java.util.List;
+import java.util.Optional;
+import org.pcollections.HashTreePMap;
+import org.pcollections.PMap;
+import org.pcollections.PVector;
+import org.pcollections.TreePVector;
+
+/**
+ * The changes of a session, oldest first, with their undo state. Undo restores an old value at a new revision; the
+ * journal records that revision so that it can guard the undo of the preceding change. Immutable.
+ */
+public final class Journal {
+
+    public enum Direction {
+        UNDO,
+        REDO
+    }
+
+    private final JournalLimits limits;
+    private final PVector<JournalEntry> entries;
+    private final PVector<Long> undone;
+    private final PMap<NodeVersion, KeyNode> restored;
+    private final long characters;
+
+    private Journal(
+            JournalLimits limits,
+            PVector<JournalEntry> entries,
+            PVector<Long> undone,
+            PMap<NodeVersion, KeyNode> restored,
+            long characters) {
+        this.limits = limits;
+        this.entries = entries;
+        this.undone = undone;
+        this.restored = restored;
+        this.characters = characters;
+    }
+
+    public static Journal empty(JournalLimits limits) {
+        return new Journal(limits, TreePVector.empty(), TreePVector.empty(), HashTreePMap.empty(), 0);
+    }
+
+    /** Oldest first. */
+    public List<JournalEntry> entries() {
+        return entries;
+    }
+
+    /** Returns the entry with the given number, unless it has been evicted. */
+    public Optional<JournalEntry> entry(long number) {
+        int place = place(number);
+        return place < 0 ? Optional.empty() : Optional.of(entries.get(place));
+    }
+
+    /** Returns the newest entry with a change that is still applied and has not failed to undo. */
+    public Optional<JournalEntry> nextUndo() {
+        for (int i = entries.size() - 1; i >= 0; i--) {
+            if (entries.get(i).hasAny(JournalEntry.State.DONE)) {
+                return Optional.of(entries.get(i));
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Returns the most recently undone entry, unless a new change has been recorded since. */
+    public Optional<JournalEntry> nextRedo() {
+        return undone.isEmpty() ? Optional.empty() : entry(undone.getLast());
+    }
+
+    /** Returns the node that undo or redo wrote to restore a past state, or the given node if it was never restored. */
+    public KeyNode current(KeyNode once) {
+        KeyNode now = restored.get(NodeVersion.of(once));
+        return now == null ? once : now;
+    }
+
+    /** Appends changes to an entry, creating the entry if necessary, and clears the redo stack. */
+    Journal record(long number, TaskLabel label, List<JournalEntry.Item> done) {
+        int place = place(number);
+        PVector<JournalEntry> next;
+        if (place >= 0) {
+            next = entries.with(place, entries.get(place).plus(done));
+        } else {
+            int at = entries.size();
+            while (at > 0 && entries.get(at - 1).number() > number) {
+                at--;
+            }
+            next = entries.plus(at, JournalEntry.of(number, label, done));
+        }
+        long size = done.stream().mapToLong(item -> item.change().size()).sum();
+        return new Journal(limits, next, TreePVector.empty(), restored, characters + size).trimmed();
+    }
+
+    /** Records that a change was undone or redone. {@code now} is the resulting node, absent after a delete. */
+    Journal taken(long number, int item, Direction direction, Optional<KeyNode> now) {
+        int place = place(number);
+        if (place < 0) {
+            return this;
+        }
+        Change change = entries.get(place).items().get(item).change();
+        Optional<KeyNode> once = change.target(direction);
+        PMap<NodeVersion, KeyNode> versions =
+                once.isPresent() && now.isPresent() ? restored.plus(NodeVersion.of(once.get()), now.get()) : restored;
+        JournalEntry.State state = direction == Direction.UNDO ? JournalEntry.State.UNDONE : JournalEntry.State.DONE;
+        JournalEntry entry = entries.get(place).with(item, state);
+        PVector<Long> stack = undone.minus((Object) number);
+        return new Journal(
+                limits,
+                entries.with(place, entry),
+                entry.hasAny(JournalEntry.State.UNDONE) ? stack.plus(number) : stack,
+                versions,
+                characters);
+    }
+
+    /** Records that the given items could not be undone or redone. */
+    Journal refused(long number, List<Integer> items, Direction direction) {
+        int place = place(number);
+        if (place < 0 || items.isEmpty()) {
+            return this;
+        }
+        if (direction == Direction.REDO) {
+            return new Journal(limits, entries, undone.minus((Object) number), restored, characters);
+        }
+        JournalEntry entry = entries.get(place);
+        for (int item : items) {
+            entry = entry.with(item, JournalEntry.State.REFUSED);
+        }
+        return new Journal(limits, entries.with(place, entry), undone, restored, characters);
+    }
+
+    private Journal trimmed() {
+        PVector<JournalEntry> kept = entries;
+        PVector<Long> stack = undone;
+        PMap<NodeVersion, KeyNode> versions = restored;
+        long size = characters;
+        while (kept.size() > 1 && (kept.size() > limits.maxEntries() || size > limits.maxCharacters())) {
+            JournalEntry oldest = kept.getFirst();
+            for (JournalEntry.Item item : oldest.items()) {
+                size -= item.change().size();
+                versions = without(versions, item.change().before());
+                versions = without(versions, item.change().after());
+            }
+            stack = stack.minus((Object) oldest.number());
+            kept = kept.minus(0);
+        }
+        return new Journal(limits, kept, stack, versions, size);
+    }
+
+    private static PMap<NodeVersion, KeyNode> without(PMap<NodeVersion, KeyNode> versions, Optional<KeyNode> node) {
+        return node.isPresent() ? versions.minus(NodeVersion.of(node.get())) : versions;
+    }
+
+    /** Uses binary search, since entries are sorted by number. Returns -1 if there is no such entry. */
+    private int place(long number) {
+        int low = 0;
+        int high = entries.size() - 1;
+        while (low <= high) {
+            int middle = (low + high) >>> 1;
+            long found = entries.get(middle).number();
+            if (found == number) {
+                return middle;
+            }
+            if (found < number) {
+                low = middle + 1;
+            } else {
+                high = middle - 1;
+            }
+        }
+        return -1;
+    }
+}

@@ -1,0 +1,25 @@
+package io.e3fx.keyspace.undo;
+
+import io.e3fx.launcher.client.Subtree;
+
+/**
+ * Limits on the undo history. Immutable.
+ *
+ * @param maxEntries older entries are evicted, which keeps the list fast
+ * @param maxCharacters the total size of keys and values, at up to two bytes per character. The newest entry is always
+ *     kept; the plan limits bound its size
+ * @param captured how much of a deleted directory is read for undo; more would take too much time and memory
+ */
+public record JournalLimits(int maxEntries, long maxCharacters, Subtree.Bounds captured) {
+
+    public JournalLimits {
+        if (maxEntries < 1 || maxCharacters < 1) {
+            throw new IllegalArgumentException("limits must be positive");
+        }
+    }
+
+    /** 1,000 entries, 32 million characters, 10,000 keys or 16 MiB of a removed directory. */
+    public static JournalLimits defaults() {
+        return new JournalLimits(1000, 32L << 20, new Subtree.Bounds(10_000, 16L << 20));
+    }
+}

@@ -1,0 +1,355 @@
+package io.e3fx.keyspace.undo;
+
+import io.e3fx.keyspace.task.TaskLabel;
+import io.e3fx.keyspace.task.UndoRefusal;
+import io.e3fx.keyspace.undo.JournalEntry.Item;
+import io.e3fx.keyspace.v2.DirectoryCapture;
+import io.e3fx.launcher.client.Action;
+import io.e3fx.launcher.client.EtcdException;
+import io.e3fx.launcher.client.Event;
+import io.e3fx.launcher.client.Key;
+import io.e3fx.launcher.client.KeyAccess;
+import io.e3fx.launcher.client.KeyNode;
+import io.e3fx.launcher.client.Listing;
+import io.e3fx.launcher.client.Mutation;
+import io.e3fx.launcher.client.Retries;
+import io.e3fx.launcher.client.Revisions;
+import io.e3fx.launcher.client.Revisions.Changes;
+import io.e3fx.launcher.client.Scan;
+import io.e3fx.launcher.client.Scheduler;
+import io.e3fx.launcher.client.Write;
+import io.e3fx.launcher.client.WriteOutcome;
+import io.e3fx.launcher.client.http.RawReply;
+import io.e3fx.launcher.client.http.RawRequest;
+import io.e3fx.launcher.client.v2.V2Client;
+import io.e3fx.launcher.client.v2.V2Names;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * The keys of a cluster, with every write in the journal. The contents of a deleted directory are read, within bounds, so that
+ * they can be restored: in v3 from the revision before the delete, in v2 before it is sent. Thread-safe.
+ */
+public final class JournaledKeys implements KeyAccess {
+
+    private static final String KEYS = "/v2/keys";
+
+    /** The revision in the header of a v3 response. */
+    private static final Pattern REVISION = Pattern.compile("\"revision\":\"(\\d{1,18})\"");
+
+    /** etcd's default of {@code --max-txn-ops}: a larger group could not be undone. */
+    private static final int MAX_GROUP_SIZE = 128;
+
+    private static final long UNRECORDED = 0;
+
+    /** The journal entry that receives writes. */
+    private record Target(long number, TaskLabel label) {}
+
+    private final KeyAccess keys;
+    private final JournalKeeper keeper;
+    private final JournalLimits limits;
+    private final Scheduler clock;
+    private final Consumer<? super Event> silent;
+    private final OwnWrites own;
+
+    /** Absent if each write or mutation gets an entry of its own. */
+    private final Optional<Target> target;
+
+    /**
+     * Writes through to these keys.
+     *
+     * @param silent receives the changes that a watch of the root does not report, which are refreshes and hidden keys, on
+     *     the thread that wrote
+     * @param own receives every change before the journal does
+     */
+    public JournaledKeys(
+            KeyAccess keys,
+            JournalKeeper keeper,
+            JournalLimits limits,
+            Scheduler clock,
+            Consumer<? super Event> silent,
+            OwnWrites own) {
+        this.keys = keys;
+        this.keeper = keeper;
+        this.limits = limits;
+        this.clock = clock;
+        this.silent = silent;
+        this.own = own;
+        this.target = Optional.empty();
+    }
+
+    private JournaledKeys(JournaledKeys base, KeyAccess keys, Optional<Target> target) {
+        this.keys = keys;
+        this.keeper = base.keeper;
+        this.limits = base.limits;
+        this.clock = base.clock;
+        this.silent = base.silent;
+        this.own = base.own;
+        this.target = target;
+    }
+
+    @Override
+    public Lookup list(Key directory, Listing listing) throws EtcdException, InterruptedException {
+        return keys.list(directory, listing);
+    }
+
+    @Override
+    public Scan.Coverage scan(Scan scan, Scan.Sink sink) throws EtcdException, InterruptedException {
+        return keys.scan(scan, sink);
+    }
+
+    @Override
+    public Optional<Revisions> revisions() {
+        return keys.revisions();
+    }
+
+    @Override
+    public List<KeyNode> readAll(List<Key> wanted) throws EtcdException, InterruptedException {
+        return keys.readAll(wanted);
+    }
+
+    @Override
+    public Optional<Instant> leaseExpiration(long lease) throws EtcdException, InterruptedException {
+        return keys.leaseExpiration(lease);
+    }
+
+    @Override
+    public WriteOutcome write(Write write) {
+        Recorder recorder = new Recorder(Mutation.of(write), _ -> {});
+        recorder.beforeWrite(write);
+        WriteOutcome outcome = keys.write(write);
+        recorder.completed(List.of(new Mutation.Step(0, write, outcome)));
+        return outcome;
+    }
+
+    @Override
+    public void apply(Mutation mutation, int maxInFlight, BooleanSupplier isStopped, Mutation.Listener listener) {
+        if (!mutation.groups().isEmpty()) {
+            keys.apply(mutation, maxInFlight, isStopped, new Recorder(mutation, listener));
+        }
+    }
+
+    @Override
+    public JournaledKeys persistent(BooleanSupplier isCancelled) {
+        return new JournaledKeys(this, keys.persistent(isCancelled), target);
+    }
+
+    /** Returns a view of these keys that records all its writes as one journal entry. */
+    public JournaledKeys together(TaskLabel label) {
+        return new JournaledKeys(this, keys, Optional.of(new Target(keeper.nextNumber(), label)));
+    }
+
+    /** Returns a view of these keys for undo and redo, which update an entry instead of adding one. */
+    KeyAccess unrecorded(TaskLabel.Activity activity) {
+        return new JournaledKeys(this, keys, Optional.of(new Target(UNRECORDED, new TaskLabel(activity, ""))));
+    }
+
+    /** The entry number of a view from {@link #together}. The entry exists only after the first write. */
+    public long number() {
+        return target.orElseThrow().number();
+    }
+
+    /** Whether the journal has this entry, and at least part of it can be undone. */
+    public boolean isUndoable(long number) {
+        return keeper.journal().entry(number).stream()
+                .flatMap(entry -> entry.items().stream())
+                .anyMatch(item -> item.change().refusal().isEmpty());
+    }
+
+    JournalKeeper keeper() {
+        return keeper;
+    }
+
+    Scheduler clock() {
+        return clock;
+    }
+
+    /**
+     * Sends a raw request and records its changes. A recursive v2 delete cannot be undone.
+     *
+     * @param send sends the request and waits for the response
+     */
+    public <T> T run(RawRequest request, Retries.Call<T> send, Function<? super T, RawReply> reply)
+            throws EtcdException, InterruptedException {
+        try {
+            T response = send.call();
+            recordReply(request, reply.apply(response));
+            return response;
+        } catch (EtcdException | InterruptedException failure) {
+            boolean isUnknown =
+                    !(failure instanceof EtcdException known) || known.is(EtcdException.Reason.OUTCOME_UNKNOWN);
+            if (isUnknown && isV2Write(request)) {
+                recordRequest(List.of(Change.unknown(
+                        request.method().equals("DELETE") ? Action.DELETE : Action.SET,
+                        Key.of(request.path().substring(KEYS.length())),
+                        clock.instant())));
+            }
+            throw failure;
+        }
+    }
+
+    private void recordReply(RawRequest request, RawReply reply) {
+        if (isV2Write(request)) {
+            V2Client.event(reply).ifPresent(this::recordV2);
+        } else if (isWrittenByV3(request, reply)) {
+            Matcher header = REVISION.matcher(reply.body());
+            if (header.find()) {
+                long revision = Long.parseLong(header.group(1));
+                own.noteAll(revision, TaskLabel.Activity.REQUEST);
+                keys.revisions()
+                        .map(revisions -> revisions.changedBy(
+                                request.path(), request.bodyText().orElse("{}"), revision, limits.captured()))
+                        .ifPresent(changed -> recordRequest(changes(changed, revision)));
+            }
+        }
+    }
+
+    private static boolean isV2Write(RawRequest request) {
+        return !request.isRead() && request.path().startsWith(KEYS);
+    }
+
+    /** A transaction may write nothing, and then reports the revision of somebody else's change. */
+    private static boolean isWrittenByV3(RawRequest request, RawReply reply) {
+        return reply.isSuccess()
+                && request.path().startsWith("/v3/kv/")
+                && (request.path().endsWith("/put")
+                        || reply.body().contains("\"response_put\"")
+                        || reply.body().contains("\"deleted\""));
+    }
+
+    private void recordV2(Event event) {
+        own.note(event, TaskLabel.Activity.REQUEST);
+        // Only the request shows whether it was a refresh; reporting an event twice does no harm.
+        silent.accept(event);
+        Change change = Change.of(event, clock.instant());
+        recordRequest(List.of(
+                change.kind() == Change.Kind.DIRECTORY_DELETED ? change.withRefusal(UndoRefusal.UNREAD) : change));
+    }
+
+    /** A transaction with a put may have moved a value, so it is undone as a whole or not at all. */
+    private void recordRequest(List<Change> changes) {
+        if (changes.isEmpty()) {
+            return;
+        }
+        boolean isAtomic = changes.size() <= MAX_GROUP_SIZE
+                && changes.stream().anyMatch(change -> change.after().isPresent());
+        String subject = changes.getFirst().key() + (changes.size() > 1 ? ", \u2026" : "");
+        record(
+                keeper.nextNumber(),
+                new TaskLabel(TaskLabel.Activity.REQUEST, subject),
+                items(changes, isAtomic ? keeper.nextGroups(1) : Item.ALONE));
+    }
+
+    private List<Change> changes(Changes changes, long revision) {
+        Instant now = clock.instant();
+        return switch (changes) {
+            case Changes.Complete(List<Event> events) ->
+                events.stream().map(event -> Change.of(event, now)).toList();
+            case Changes.Incomplete(Action action, Key key, boolean isTooLarge) ->
+                List.of(new Change(
+                        now,
+                        action,
+                        key,
+                        Optional.empty(),
+                        Optional.empty(),
+                        revision,
+                        Optional.of(isTooLarge ? UndoRefusal.TOO_LARGE : UndoRefusal.UNREAD)));
+        };
+    }
+
+    private void record(long number, TaskLabel label, List<Item> items) {
+        if (!items.isEmpty()) {
+            keeper.update(journal -> journal.record(number, label, items));
+        }
+    }
+
+    private static List<Item> items(List<Change> changes, long group) {
+        return changes.stream()
+                .map(change -> new Item(change, group, JournalEntry.State.DONE))
+                .toList();
+    }
+
+    /** Journals the outcomes of one mutation, and passes them on. */
+    private final class Recorder implements Mutation.Listener {
+        private final Target entry;
+        private final Mutation mutation;
+        private final Mutation.Listener next;
+        private final long firstGroup;
+        private final Map<Key, DirectoryCapture> captures = new ConcurrentHashMap<>();
+
+        Recorder(Mutation mutation, Mutation.Listener next) {
+            Key first = mutation.groups().getFirst().writes().getFirst().key();
+            this.entry = target.orElseGet(
+                    () -> new Target(keeper.nextNumber(), new TaskLabel(TaskLabel.Activity.WRITE, first.toString())));
+            this.mutation = mutation;
+            this.next = next;
+            this.firstGroup = keeper.nextGroups(mutation.groups().size());
+        }
+
+        @Override
+        public void beforeWrite(Write write) {
+            if (write instanceof Write.DeletePrefix && revisions().isEmpty()) {
+                captures.put(write.key(), DirectoryCapture.read(keys, write.key(), limits.captured()));
+            }
+            next.beforeWrite(write);
+        }
+
+        @Override
+        public void completed(List<Mutation.Step> steps) {
+            List<Item> items = new ArrayList<>();
+            for (Mutation.Step step : steps) {
+                if (step.outcome() instanceof WriteOutcome.Applied(Event event)) {
+                    noteOwn(step.write(), event);
+                }
+                if (entry.number() != UNRECORDED) {
+                    boolean isAlone =
+                            mutation.groups().get(step.groupIndex()).writes().size() == 1;
+                    items.addAll(items(
+                            changesOf(step.write(), step.outcome()),
+                            isAlone ? Item.ALONE : firstGroup + step.groupIndex()));
+                }
+            }
+            record(entry.number(), entry.label(), items);
+            next.completed(steps);
+        }
+
+        private void noteOwn(Write write, Event event) {
+            boolean hasRevisions = revisions().isPresent();
+            if (hasRevisions) {
+                own.noteAll(event.node().modRevision(), entry.label().activity());
+            } else {
+                own.note(event, entry.label().activity());
+            }
+            if (write instanceof Write.SetTtl
+                    || (!hasRevisions && V2Names.isInHidden(event.node().key()))) {
+                silent.accept(event);
+            }
+        }
+
+        private List<Change> changesOf(Write write, WriteOutcome outcome) {
+            Instant now = clock.instant();
+            DirectoryCapture captured =
+                    Objects.requireNonNullElse(captures.remove(write.key()), DirectoryCapture.UNREAD);
+            if (!(outcome instanceof WriteOutcome.Applied(Event event))) {
+                return outcome instanceof WriteOutcome.Unknown ? List.of(Change.unknown(write, now)) : List.of();
+            }
+            if (!(write instanceof Write.DeletePrefix)) {
+                return List.of(Change.of(event, now));
+            }
+            long revision = event.node().modRevision();
+            return revisions()
+                    .map(past -> changes(past.deletedBy(write.key(), revision, limits.captured()), revision))
+                    .orElseGet(() -> Change.removed(event, captured, now));
+        }
+    }
+}

@@ -1,0 +1,55 @@
+package io.e3fx.keyspace.undo;
+
+import io.e3fx.keyspace.task.TaskLabel;
+import io.e3fx.launcher.client.Event;
+import io.e3fx.launcher.client.Key;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Tracks the latest writes of this app by revision, so that they are not attributed to other clients. Includes undo and
+ * redo, which have no journal entries. Thread-safe.
+ */
+public final class OwnWrites {
+
+    /** The most keys that one copy or delete may write. A draft is notified of a change long before it is evicted. */
+    static final int MOST = 10_000;
+
+    private record Written(Key key, TaskLabel.Activity activity) {}
+
+    private final int most;
+    private final Map<Long, Written> newest = new LinkedHashMap<>();
+
+    public OwnWrites() {
+        this(MOST);
+    }
+
+    OwnWrites(int most) {
+        this.most = most;
+    }
+
+    /** Records the response to a write. */
+    void note(Event event, TaskLabel.Activity activity) {
+        note(event.node().modRevision(), new Written(event.node().key(), activity));
+    }
+
+    /** Records that this app made all changes at the given v3 revision. */
+    void noteAll(long revision, TaskLabel.Activity activity) {
+        note(revision, new Written(Key.ROOT, activity));
+    }
+
+    private synchronized void note(long index, Written written) {
+        newest.put(index, written);
+        if (newest.size() > most) {
+            newest.remove(newest.keySet().iterator().next());
+        }
+    }
+
+    /** Returns the activity of this app that changed the key or an ancestor directory at the given revision, if any. */
+    public synchronized Optional<TaskLabel.Activity> activity(Key key, long modRevision) {
+        return Optional.ofNullable(newest.get(modRevision))
+                .filter(written -> key.isAtOrBelow(written.key()))
+                .map(Written::activity);
+    }
+}

@@ -1,0 +1,104 @@
+package io.e3fx.keyspace.undo;
+
+import io.e3fx.keyspace.task.UndoRefusal;
+import io.e3fx.keyspace.v2.NodeWrites;
+import io.e3fx.launcher.client.Bytes;
+import io.e3fx.launcher.client.Guard;
+import io.e3fx.launcher.client.KeyNode;
+import io.e3fx.launcher.client.Ttl;
+import io.e3fx.launcher.client.Write;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+
+/** A request that undoes or redoes a change without overwriting another client's changes. Immutable. */
+sealed interface UndoRequest {
+
+    /** A guarded write, which the cluster rejects if the key has changed since the journal's last write. */
+    record Send(Write write) implements UndoRequest {}
+
+    /**
+     * A write that the store cannot guard. Send it only after a read shows the expected state.
+     *
+     * @param expected the entry after the journal's last write
+     */
+    record SendIfSame(Write write, KeyNode expected) implements UndoRequest {}
+
+    /** The tolerance for comparing expirations: members report whole seconds and round differently. */
+    Duration ROUNDING = Duration.ofSeconds(2);
+
+    /** The change cannot be undone or redone. */
+    record Impossible(UndoRefusal refusal) implements UndoRequest {}
+
+    /** Returns the request that undoes or redoes a change, given the current journal. */
+    static UndoRequest of(Change change, Journal.Direction direction, Journal journal, Instant now) {
+        if (change.refusal().isPresent()) {
+            return new Impossible(change.refusal().get());
+        }
+        boolean isUndo = direction == Journal.Direction.UNDO;
+        Optional<KeyNode> from = isUndo ? change.after() : change.before();
+        Optional<KeyNode> to = isUndo ? change.before() : change.after();
+        if (to.isEmpty()) {
+            return from.isEmpty()
+                    ? new Impossible(UndoRefusal.OUTCOME_UNKNOWN)
+                    : new Send(NodeWrites.delete(journal.current(from.get())));
+        }
+        Duration since = Duration.between(change.at(), now);
+        if (from.isPresent() && isOnlyValueOther(from.get(), to.get())) {
+            return keepTime(journal.current(from.get()), to.get(), since);
+        }
+        Optional<Ttl> ttl = timeLeft(to.get(), since);
+        if (ttl.isEmpty()) {
+            return new Impossible(UndoRefusal.EXPIRED);
+        }
+        return from.isEmpty()
+                ? new Send(NodeWrites.create(to.get(), ttl.get()))
+                : replace(journal.current(from.get()), to.get(), ttl.get());
+    }
+
+    /** Whether the key has a lease or TTL that the change preserved. */
+    private static boolean isOnlyValueOther(KeyNode from, KeyNode to) {
+        if (from.lease() != 0 || to.lease() != 0) {
+            return from.lease() == to.lease();
+        }
+        return !from.value().equals(to.value())
+                && from.expiration().isPresent()
+                && to.expiration().isPresent()
+                && Duration.between(from.expiration().get(), to.expiration().get())
+                                .abs()
+                                .compareTo(ROUNDING)
+                        <= 0;
+    }
+
+    /**
+     * A v3 key keeps its lease, which may have been renewed, so the recorded TTL does not show whether it has expired.
+     */
+    private static UndoRequest keepTime(KeyNode from, KeyNode to, Duration since) {
+        long left = to.ttl().orElse(Duration.ZERO).minus(since).toSeconds();
+        return new Send(new Write.Put(
+                to.key(),
+                to.value().orElse(Bytes.EMPTY),
+                new Ttl.Unchanged(Optional.of(new Ttl.Seconds(Math.max(1, left)))),
+                Guard.modRevision(from.modRevision())));
+    }
+
+    private static UndoRequest replace(KeyNode from, KeyNode to, Ttl ttl) {
+        Write update = NodeWrites.update(from, to.value().orElse(Bytes.EMPTY), ttl);
+        if (!(update.guard() instanceof Guard.Matches unchanged)) {
+            return new SendIfSame(update, from);
+        }
+        return new Send(
+                ttl instanceof Ttl.Seconds seconds && from.value().equals(to.value())
+                        ? new Write.SetTtl(to.key(), seconds, unchanged)
+                        : update);
+    }
+
+    /** Returns the node's lease or remaining TTL; absent if the TTL would have run out. */
+    private static Optional<Ttl> timeLeft(KeyNode node, Duration since) {
+        if (node.lease() != 0 || !node.expires()) {
+            return Optional.of(node.sameTtl());
+        }
+        Duration left = node.ttl().orElse(Duration.ZERO).minus(since);
+        return left.isPositive() ? Optional.of(Ttl.of(left)) : Optional.empty();
+    }
+}

@@ -1,0 +1,245 @@
+package io.e3fx.keyspace.undo;
+
+import io.e3fx.keyspace.task.Job;
+import io.e3fx.keyspace.task.KeyTally;
+import io.e3fx.keyspace.task.MutationTask;
+import io.e3fx.keyspace.task.TaskFailure;
+import io.e3fx.keyspace.task.TaskLabel;
+import io.e3fx.keyspace.task.TaskReport;
+import io.e3fx.keyspace.task.UndoRefusal;
+import io.e3fx.keyspace.undo.Journal.Direction;
+import io.e3fx.keyspace.v2.NodeVersion;
+import io.e3fx.keyspace.v2.NodeWrites;
+import io.e3fx.launcher.client.Bytes;
+import io.e3fx.launcher.client.ClientException;
+import io.e3fx.launcher.client.EtcdException;
+import io.e3fx.launcher.client.Event;
+import io.e3fx.launcher.client.Key;
+import io.e3fx.launcher.client.KeyNode;
+import io.e3fx.launcher.client.LostBytes;
+import io.e3fx.launcher.client.Mutation;
+import io.e3fx.launcher.client.Mutation.Group;
+import io.e3fx.launcher.client.Write;
+import io.e3fx.launcher.client.WriteOutcome;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
+
+/**
+ * Undoes or redoes a journal entry, grouping the writes as the original mutation did. Skips any group with a key that
+ * has been modified since. Single use.
+ */
+public final class UndoRun implements Job {
+
+    private final JournaledKeys keys;
+    private final JournalEntry entry;
+    private final Direction direction;
+
+    /** The indexes of the items that were undone or redone. */
+    private final Set<Integer> taken = new HashSet<>();
+
+    public UndoRun(JournaledKeys keys, JournalEntry entry, Direction direction) {
+        this.keys = keys;
+        this.entry = entry;
+        this.direction = direction;
+    }
+
+    /** Returns the keys whose restored value would contain replacement characters instead of the original bytes. */
+    public static List<Key> damaged(JournalEntry entry, Direction direction) {
+        return entry.items().stream()
+                .filter(item -> isToBeTaken(item, direction))
+                .map(JournalEntry.Item::change)
+                .filter(change -> change.target(direction)
+                        .flatMap(KeyNode::value)
+                        .filter(LostBytes::areIn)
+                        .isPresent())
+                .map(Change::key)
+                .distinct()
+                .toList();
+    }
+
+    /** Returns the effects of the undo or redo, assuming no conflicts. */
+    public static KeyTally tally(JournalEntry entry, Direction direction) {
+        return groups(entry, direction).stream()
+                .map(group -> group.stream()
+                        .map(item -> entry.items().get(item).change())
+                        .filter(change -> change.refusal().isEmpty())
+                        .map(change -> KeyTally.of(change.effect(direction), 1))
+                        .reduce(KeyTally.NONE, KeyTally::and)
+                        .asGroup())
+                .reduce(KeyTally.NONE, KeyTally::and);
+    }
+
+    @Override
+    public TaskReport run(Monitor monitor) {
+        TaskLabel.Activity activity = direction == Direction.UNDO ? TaskLabel.Activity.UNDO : TaskLabel.Activity.REDO;
+        MutationTask task = new MutationTask(keys.unrecorded(activity), monitor, 1);
+        Collection<List<Integer>> groups = groups(entry, direction);
+        // If a key is written twice, the guard of the second write depends on the result of the first.
+        List<List<Integer>> round = new ArrayList<>();
+        Set<Bytes> written = new HashSet<>();
+        for (List<Integer> group : groups) {
+            List<Bytes> names =
+                    group.stream().map(item -> change(item).key().bytes()).toList();
+            if (names.stream().anyMatch(written::contains)) {
+                apply(round, task);
+                round.clear();
+                written.clear();
+            }
+            round.add(group);
+            written.addAll(names);
+        }
+        apply(round, task);
+        TaskReport report = task.report();
+        if (report.end() == TaskReport.End.COMPLETE) {
+            List<Integer> left = groups.stream()
+                    .flatMap(List::stream)
+                    .filter(item -> !taken.contains(item))
+                    .toList();
+            keys.keeper().update(journal -> journal.refused(entry.number(), left, direction));
+        }
+        return report;
+    }
+
+    /** The indexes of the items by group; for undo the last change is first. */
+    private static Collection<List<Integer>> groups(JournalEntry entry, Direction direction) {
+        List<Integer> items = IntStream.range(0, entry.items().size())
+                .filter(item -> isToBeTaken(entry.items().get(item), direction))
+                .boxed()
+                .toList();
+        Map<Long, List<Integer>> groups = new LinkedHashMap<>();
+        for (int item : direction == Direction.UNDO ? items.reversed() : items) {
+            long group = entry.items().get(item).group();
+            groups.computeIfAbsent(group == JournalEntry.Item.ALONE ? -1L - item : group, _ -> new ArrayList<>())
+                    .add(item);
+        }
+        return groups.values();
+    }
+
+    private void apply(List<List<Integer>> round, MutationTask task) {
+        List<Group> groups = new ArrayList<>();
+        List<List<Integer>> items = new ArrayList<>();
+        for (List<Integer> group : round) {
+            writes(group, task).ifPresent(writes -> {
+                groups.add(new Group(writes));
+                items.add(group);
+            });
+        }
+        task.apply(
+                groups,
+                Map.of(),
+                failed -> task.fail(failure(change(item(items, failed)), failed)),
+                applied -> keys.keeper().update(journal -> taken(journal, items, applied)));
+    }
+
+    /** Returns the writes of a group. If any of them is impossible, reports the failure and returns empty. */
+    private Optional<List<Write>> writes(List<Integer> group, MutationTask task) {
+        List<Write> writes = new ArrayList<>();
+        for (int item : group) {
+            Change change = change(item);
+            UndoRequest request = UndoRequest.of(
+                    change, direction, keys.keeper().journal(), keys.clock().instant());
+            switch (request) {
+                case UndoRequest.Send(Write write) -> writes.add(write);
+                case UndoRequest.SendIfSame(Write write, KeyNode expected) -> {
+                    Optional<TaskFailure> failure = compare(change, expected);
+                    if (failure.isPresent()) {
+                        task.skip(failure.get());
+                        return Optional.empty();
+                    }
+                    writes.add(write);
+                }
+                case UndoRequest.Impossible(UndoRefusal refusal) -> {
+                    task.skip(new TaskFailure.Impossible(change.key(), refusal));
+                    if (refusal == UndoRefusal.OUTCOME_UNKNOWN) {
+                        group.stream()
+                                .filter(other -> other != item)
+                                .forEach(other -> task.skip(
+                                        new TaskFailure.Impossible(change(other).key(), UndoRefusal.ONLY_COPY)));
+                    }
+                    return Optional.empty();
+                }
+            }
+        }
+        return Optional.of(writes);
+    }
+
+    private Optional<TaskFailure> compare(Change change, KeyNode expected) {
+        try {
+            Optional<KeyNode> now = read(change.key());
+            return now.map(NodeVersion::of).equals(Optional.of(NodeVersion.of(expected)))
+                    ? Optional.empty()
+                    : Optional.of(changed(change, now));
+        } catch (EtcdException failure) {
+            return Optional.of(new TaskFailure.Failed(change.key(), failure));
+        }
+    }
+
+    private Journal taken(Journal journal, List<List<Integer>> items, List<Mutation.Step> applied) {
+        Journal next = journal;
+        for (Mutation.Step write : applied) {
+            Event event = ((WriteOutcome.Applied) write.outcome()).event();
+            int item = item(items, write);
+            taken.add(item);
+            next = next.taken(
+                    entry.number(),
+                    item,
+                    direction,
+                    event.action().isRemoval() ? Optional.empty() : Optional.of(event.node()));
+        }
+        return next;
+    }
+
+    private TaskFailure failure(Change change, Mutation.Step failed) {
+        if (failed.outcome() instanceof WriteOutcome.Conflict conflict) {
+            return changed(change, conflict.current());
+        }
+        if (failed.outcome().isLeaseGone()) {
+            return new TaskFailure.Impossible(change.key(), UndoRefusal.EXPIRED);
+        }
+        if (!NodeWrites.isOccupied(failed.outcome())) {
+            return NodeWrites.failure(failed, change.target(direction));
+        }
+        try {
+            return changed(change, read(change.key()));
+        } catch (EtcdException _) {
+            return changed(change, Optional.empty());
+        }
+    }
+
+    private TaskFailure changed(Change change, Optional<KeyNode> now) {
+        return new TaskFailure.Changed(change.key(), change.target(direction), now);
+    }
+
+    /** An interrupt becomes a failure that stops the task, which still has to report. */
+    private Optional<KeyNode> read(Key key) throws EtcdException {
+        try {
+            return keys.read(key).node();
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            throw new ClientException(EtcdException.Reason.UNREACHABLE, "interrupted");
+        }
+    }
+
+    private int item(List<List<Integer>> items, Mutation.Step write) {
+        return items.get(write.groupIndex()).stream()
+                .filter(item ->
+                        change(item).key().bytes().equals(write.write().key().bytes()))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private Change change(int item) {
+        return entry.items().get(item).change();
+    }
+
+    private static boolean isToBeTaken(JournalEntry.Item item, Direction direction) {
+        return (direction == Direction.UNDO) != (item.state() == JournalEntry.State.UNDONE);
+    }
+}

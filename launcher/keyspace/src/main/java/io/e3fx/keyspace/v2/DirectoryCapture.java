@@ -1,0 +1,40 @@
+package io.e3fx.keyspace.v2;
+
+import io.e3fx.keyspace.task.UndoRefusal;
+import io.e3fx.launcher.client.EtcdException;
+import io.e3fx.launcher.client.Key;
+import io.e3fx.launcher.client.KeyAccess;
+import io.e3fx.launcher.client.KeyNode;
+import io.e3fx.launcher.client.Subtree;
+import io.e3fx.launcher.client.TooLargeException;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The contents of a v2 directory, read before it is deleted because v2 has no past revisions. Immutable.
+ *
+ * @param nodes children before their parents, so that undo, which runs backwards, creates a directory first
+ * @param refusal why the contents are unknown
+ */
+public record DirectoryCapture(List<KeyNode> nodes, Optional<UndoRefusal> refusal) {
+    public static final DirectoryCapture UNREAD = new DirectoryCapture(List.of(), Optional.of(UndoRefusal.UNREAD));
+
+    public DirectoryCapture {
+        nodes = List.copyOf(nodes);
+    }
+
+    /** Blocks. A failed read does not prevent the delete, only its undo. */
+    public static DirectoryCapture read(KeyAccess keys, Key directory, Subtree.Bounds bounds) {
+        try {
+            return new DirectoryCapture(
+                    Subtree.read(keys, directory, bounds, _ -> {}).nodes().reversed(), Optional.empty());
+        } catch (TooLargeException _) {
+            return new DirectoryCapture(List.of(), Optional.of(UndoRefusal.TOO_LARGE));
+        } catch (EtcdException _) {
+            return UNREAD;
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            return UNREAD;
+        }
+    }
+}

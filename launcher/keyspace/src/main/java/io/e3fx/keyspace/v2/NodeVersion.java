@@ -1,0 +1,15 @@
+package io.e3fx.keyspace.v2;
+
+import io.e3fx.launcher.client.Bytes;
+import io.e3fx.launcher.client.KeyNode;
+import java.time.Instant;
+import java.util.Optional;
+
+/** Identifies one state of an entry. A v2 directory keeps its index when updated, so its expiration is used instead. */
+public record NodeVersion(Bytes key, long modRevision, Optional<Instant> expiration) {
+    public static NodeVersion of(KeyNode node) {
+        return node.isDirectory()
+                ? new NodeVersion(node.key().bytes(), 0, node.expiration())
+                : new NodeVersion(node.key().bytes(), node.modRevision(), Optional.empty());
+    }
+}

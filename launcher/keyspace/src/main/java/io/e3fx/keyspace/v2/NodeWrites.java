@@ -1,0 +1,68 @@
+package io.e3fx.keyspace.v2;
+
+import io.e3fx.keyspace.task.MutationTask;
+import io.e3fx.keyspace.task.TaskFailure;
+import io.e3fx.launcher.client.Bytes;
+import io.e3fx.launcher.client.Guard;
+import io.e3fx.launcher.client.Key;
+import io.e3fx.launcher.client.KeyNode;
+import io.e3fx.launcher.client.Mutation;
+import io.e3fx.launcher.client.RefusedException;
+import io.e3fx.launcher.client.Ttl;
+import io.e3fx.launcher.client.Write;
+import io.e3fx.launcher.client.WriteOutcome;
+import io.e3fx.launcher.client.v2.DirectoryWrite;
+import io.e3fx.launcher.client.v2.ErrorCode;
+import java.util.Optional;
+
+/** The guarded writes of an entry that may be a v2 directory, and their failures. Stateless. */
+public final class NodeWrites {
+    private NodeWrites() {}
+
+    public static Write create(KeyNode node, Ttl ttl) {
+        return node.isDirectory()
+                ? new DirectoryWrite.Create(node.key(), ttl)
+                : Write.create(node.key(), node.value().orElse(Bytes.EMPTY), ttl);
+    }
+
+    /** The update of a directory ignores the value, and cannot be guarded. */
+    public static Write update(KeyNode current, Bytes value, Ttl ttl) {
+        return current.isDirectory()
+                ? new DirectoryWrite.Update(current.key(), ttl)
+                : new Write.Put(current.key(), value, ttl, unchanged(current));
+    }
+
+    /** A directory is deleted only if it is empty. */
+    public static Write delete(KeyNode current) {
+        return current.isDirectory()
+                ? new DirectoryWrite.Delete(current.key())
+                : new Write.Delete(current.key(), unchanged(current));
+    }
+
+    /** Holds while the entry is unchanged. v2 has no such guard for a directory, which gets {@link Guard#NONE}. */
+    public static Guard unchanged(KeyNode current) {
+        return current.isDirectory() ? Guard.NONE : Guard.modRevision(current.modRevision());
+    }
+
+    /** Adds the errors of v2 to {@link MutationTask#failure}. */
+    public static TaskFailure failure(Mutation.Step failed, Optional<KeyNode> wanted) {
+        Key key = failed.write().key();
+        return switch (errorCode(failed.outcome())) {
+            case ErrorCode.KEY_EXISTS -> new TaskFailure.Exists(key);
+            case ErrorCode.DIRECTORY_NOT_EMPTY -> new TaskFailure.HiddenRemain(key);
+            default -> MutationTask.failure(failed, wanted);
+        };
+    }
+
+    /** Whether a write was rejected because a directory or another key has its name. */
+    public static boolean isOccupied(WriteOutcome outcome) {
+        int code = errorCode(outcome);
+        return code == ErrorCode.KEY_EXISTS || code == ErrorCode.NOT_A_FILE;
+    }
+
+    private static int errorCode(WriteOutcome outcome) {
+        return outcome instanceof WriteOutcome.Rejected(RefusedException rejected)
+                ? rejected.error().errorCode().orElse(0)
+                : 0;
+    }
+}

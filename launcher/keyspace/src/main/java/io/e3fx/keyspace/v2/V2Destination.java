@@ -1,0 +1,203 @@
+package io.e3fx.keyspace.v2;
+
+import io.e3fx.keyspace.destination.Destination;
+import io.e3fx.keyspace.destination.PlanItem;
+import io.e3fx.keyspace.destination.PlanItem.Place;
+import io.e3fx.keyspace.destination.PlanTree;
+import io.e3fx.keyspace.task.TaskFailure;
+import io.e3fx.keyspace.task.TaskFailure.Blocked;
+import io.e3fx.launcher.client.EtcdError;
+import io.e3fx.launcher.client.EtcdException;
+import io.e3fx.launcher.client.Key;
+import io.e3fx.launcher.client.KeyAccess;
+import io.e3fx.launcher.client.KeyNode;
+import io.e3fx.launcher.client.Listing;
+import io.e3fx.launcher.client.Mutation;
+import io.e3fx.launcher.client.RefusedException;
+import io.e3fx.launcher.client.Subtree;
+import io.e3fx.launcher.client.Write;
+import io.e3fx.launcher.client.v2.DirectoryWrite;
+import io.e3fx.launcher.client.v2.ErrorCode;
+import io.e3fx.launcher.client.v2.V2Names;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.IntConsumer;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** A v2 keyspace, in which a name is either a key or a directory, and directories are created and removed explicitly. */
+public record V2Destination(KeyAccess keys) implements Destination {
+    /** A directory must be listed to be counted; this is 100,000 entries and the directory itself. */
+    public static final Subtree.Bounds COUNTED = new Subtree.Bounds(100_001, 256L << 20);
+
+    @Override
+    public Targets read(List<Key> tops, PlanTree wanted) throws EtcdException, InterruptedException {
+        PlanTree tree = withoutMarkers(wanted);
+        Map<Key, KeyNode> existing = existing(tops, tree);
+        return new Targets(
+                new PlanTree(
+                        tree.rows().stream().map(item -> placed(item, existing)).toList()),
+                List.of());
+    }
+
+    /** v2 has real directories in place of the keys that mark them. */
+    private static PlanTree withoutMarkers(PlanTree tree) {
+        return new PlanTree(tree.rows().stream()
+                .filter(item -> !(item.source().isDirectoryMarker()
+                        && item.source().key().isOwn()))
+                .map(item -> item.source().isDirectoryMarker()
+                        ? new PlanItem(KeyNode.directory(item.source().key()), item.target(), Place.FREE)
+                        : item)
+                .toList());
+    }
+
+    /** Reads the targets that exist, and keys above them. */
+    private Map<Key, KeyNode> existing(List<Key> tops, PlanTree tree) throws EtcdException, InterruptedException {
+        Set<Key> targets = tree.rows().stream().map(PlanItem::target).collect(Collectors.toSet());
+        Set<Key> directories = tree.directories().stream().map(PlanItem::target).collect(Collectors.toSet());
+        Deque<Key> unread =
+                new ArrayDeque<>(tops.stream().filter(V2Names::isValid).toList());
+        Map<Key, KeyNode> existing = new HashMap<>();
+        while (!unread.isEmpty()) {
+            Wanted inside = new Wanted(targets);
+            list(unread.pop(), inside).ifPresent(found -> existing.put(found.key(), found));
+            for (KeyNode child : inside.children) {
+                existing.put(child.key(), child);
+                if (child.isDirectory() && directories.contains(child.key())) {
+                    unread.push(child.key());
+                }
+            }
+        }
+        return existing;
+    }
+
+    /** Returns the node at the path, or the key above it that is in the way. */
+    private Optional<KeyNode> list(Key path, Listing listing) throws EtcdException, InterruptedException {
+        try {
+            return keys.list(path, listing).node();
+        } catch (RefusedException rejected) {
+            EtcdError error = rejected.error();
+            Key above = Key.of(error.cause().orElse(""));
+            // Other rejections are reported when the target is written.
+            return error.is(ErrorCode.NOT_A_DIRECTORY) && path.ancestors().contains(above)
+                    ? list(above, Listing.NONE)
+                    : Optional.empty();
+        }
+    }
+
+    private static PlanItem placed(PlanItem item, Map<Key, KeyNode> existing) {
+        Key target = item.target();
+        if (!V2Names.isValid(target)) {
+            return item.blocked(Blocked.Reason.NAME);
+        }
+        if (target.isOwn()) {
+            return item.blocked(Blocked.Reason.DIRECTORY);
+        }
+        if (item.source().value().filter(value -> !value.isText()).isPresent()) {
+            return item.blocked(Blocked.Reason.BINARY);
+        }
+        for (Key ancestor : target.ancestors()) {
+            KeyNode above = existing.get(ancestor);
+            if (above != null && !above.isDirectory()) {
+                return item.blocked(Blocked.Reason.KEY, ancestor);
+            }
+        }
+        KeyNode current = existing.get(target);
+        if (current == null) {
+            return item;
+        }
+        if (current.isDirectory() != item.source().isDirectory()) {
+            return item.blocked(current.isDirectory() ? Blocked.Reason.DIRECTORY : Blocked.Reason.KEY);
+        }
+        return current.isDirectory() ? new PlanItem(item.source(), target, Place.MERGED) : item.takenBy(current);
+    }
+
+    @Override
+    public int count(Key path, IntConsumer progress) throws EtcdException, InterruptedException {
+        return Subtree.read(keys, path, COUNTED, progress).keyCount();
+    }
+
+    @Override
+    public List<Step> directorySteps(List<PlanItem> directories, Puts puts, Consumer<TaskFailure> skip) {
+        Predicate<PlanItem> isPossible = item -> item.place() == Place.MERGED
+                || (item.place() == Place.FREE
+                        && puts.ttl().apply(item.source()).isPresent());
+        List<PlanItem> possible = directories.stream().filter(isPossible).toList();
+        List<PlanItem> skipped =
+                directories.stream().filter(isPossible.negate()).toList();
+        Set<Key> kept = ancestors(Stream.concat(puts.skipped().stream(), skipped.stream()));
+        Predicate<PlanItem> isWhole = item -> !kept.contains(item.source().key());
+        // A directory is not reported in addition to its contents.
+        skipped.stream()
+                .filter(isWhole)
+                .forEach(item -> item.obstacle()
+                        .ifPresentOrElse(
+                                skip,
+                                () -> skip.accept(
+                                        new TaskFailure.RanOut(item.source().key()))));
+        // A directory is not created if all of its contents are skipped.
+        Set<Key> needed =
+                ancestors(Stream.concat(puts.sent().stream(), possible.stream()).filter(isWhole));
+        List<Step> steps = new ArrayList<>();
+        for (PlanItem item : possible) {
+            List<Write> writes = new ArrayList<>();
+            if (item.place() == Place.FREE
+                    && (isWhole.test(item) || needed.contains(item.source().key()))) {
+                writes.add(new DirectoryWrite.Create(
+                        item.target(), puts.ttl().apply(item.source()).orElseThrow()));
+            }
+            if (puts.isMove() && isWhole.test(item)) {
+                writes.add(new DirectoryWrite.Delete(item.source().key()));
+            }
+            if (!writes.isEmpty()) {
+                steps.add(new Step(item, new Mutation.Group(writes)));
+            }
+        }
+        return steps;
+    }
+
+    private static Set<Key> ancestors(Stream<PlanItem> items) {
+        return items.flatMap(item -> item.source().key().ancestors().stream()).collect(Collectors.toSet());
+    }
+
+    /** Another client may have created a directory since it was planned. */
+    @Override
+    public Optional<TaskFailure> failure(Mutation.Step failed, Optional<KeyNode> wanted) {
+        return DirectoryWrite.isAlreadyThere(failed.write(), failed.outcome())
+                ? Optional.empty()
+                : Optional.of(NodeWrites.failure(failed, wanted));
+    }
+
+    /** Collects only the children that are targets of the plan, because the directory may be very large. */
+    private static final class Wanted implements Listing {
+        private final Set<Key> targets;
+        private final List<KeyNode> children = new ArrayList<>();
+
+        Wanted(Set<Key> targets) {
+            this.targets = targets;
+        }
+
+        @Override
+        public void begin() {
+            children.clear();
+        }
+
+        @Override
+        public void child(KeyNode child) {
+            if (targets.contains(child.key())) {
+                children.add(child);
+            }
+        }
+
+        @Override
+        public void received(long bytes) {}
+    }
+}

@@ -1,0 +1,56 @@
+package io.e3fx.keyspace.formats;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
+
+import io.e3fx.launcher.client.Bytes;
+import io.e3fx.launcher.client.Key;
+import io.e3fx.launcher.client.KeyNode;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+class ExportTest {
+    @TempDir
+    Path home;
+
+    @ParameterizedTest
+    @EnumSource
+    void aCancelledWriteLeavesTheTargetAsItWas(FileFormat format) throws Exception {
+        Path file = Files.writeString(home.resolve("old"), "before");
+        Export export = Exports.of(List.of(new FileEntry("a", "1"), new FileEntry("b", "2")), format);
+        Path place = format == FileFormat.FOLDER ? home.resolve("new") : file;
+        try {
+            assertThatIOException()
+                    .isThrownBy(() ->
+                            export.write(place, _ -> Thread.currentThread().interrupt()));
+        } finally {
+            var _ = Thread.interrupted();
+        }
+        assertThat(file).hasContent("before");
+        assertThat(home.toFile().list()).containsExactly("old");
+    }
+
+    @Test
+    void anExportWarnsOfALeaseWhoseTtlIsUnknown() {
+        try (ExportSource source = new ExportSource(List.of(Key.ROOT), '/', true, _ -> {})) {
+            source.entry(new KeyNode(
+                    Key.of("/a"),
+                    Optional.of(Bytes.of("v")),
+                    false,
+                    Optional.empty(),
+                    Optional.empty(),
+                    List.of(),
+                    1,
+                    1,
+                    7,
+                    1));
+            assertThat(source.losses().names()).containsEntry(Loss.TIME, List.of("/a"));
+        }
+    }
+}

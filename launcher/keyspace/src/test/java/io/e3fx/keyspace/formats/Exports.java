@@ -1,0 +1,37 @@
+package io.e3fx.keyspace.formats;
+
+import io.e3fx.launcher.client.Bytes;
+import io.e3fx.launcher.client.Key;
+import io.e3fx.launcher.client.KeyNode;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Builds exports from given entries. */
+final class Exports {
+
+    private Exports() {}
+
+    /** The entries are the keys of one directory, in any order. */
+    static Export of(List<FileEntry> entries, FileFormat format) {
+        return of(entries, format, '/');
+    }
+
+    static Export of(List<FileEntry> entries, FileFormat format, char separator) {
+        Key directory = Key.of(Bytes.of(separator + "d"), separator);
+        try (ExportSource source = new ExportSource(List.of(directory), separator, true, _ -> {})) {
+            for (FileEntry entry : entries) {
+                Key key = Key.of(directory.prefix().concat(entry.name()), separator);
+                source.entry(new KeyNode(
+                        key, Optional.of(entry.value()), false, Optional.empty(), entry.ttl(), List.of(), 1, 1));
+            }
+            return FormatFitting.fit(source, format, separator);
+        }
+    }
+
+    static FileContents contents(Export export) {
+        List<FileEntry> entries = new ArrayList<>();
+        export.entries().forEach(item -> entries.add(item.entry()));
+        return new FileContents(entries, export.losses());
+    }
+}

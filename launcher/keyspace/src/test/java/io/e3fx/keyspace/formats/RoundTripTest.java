@@ -1,0 +1,273 @@
+package io.e3fx.keyspace.formats;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.e3fx.launcher.client.Bytes;
+import io.e3fx.launcher.client.Key;
+import java.io.StringWriter;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Arbitrary keys and values survive export and import unchanged, or are reported as losses. */
+class RoundTripTest {
+
+    private static final int RUNS = 400;
+
+    /** Strings with a special meaning in one of the formats, a shell, a spreadsheet or an editor. */
+    private static final List<String> AWKWARD = List.of(
+            "",
+            " ",
+            "  ",
+            "\t",
+            "\n",
+            "\r\n",
+            "\r",
+            "\n\n",
+            "no",
+            "null",
+            "~",
+            "0123",
+            "1e3",
+            "true",
+            "-",
+            "- a",
+            "=1+1",
+            "+1",
+            "-1",
+            "@SUM(A1)",
+            "'",
+            "''",
+            "'=",
+            "\"",
+            "\\",
+            "\\n",
+            "\\u0041",
+            "$HOME",
+            "${x}",
+            "`id`",
+            "$(id)",
+            "#",
+            " # x",
+            "!",
+            ":",
+            ": ",
+            ",",
+            ";",
+            "|",
+            ">",
+            "&a",
+            "*a",
+            "%",
+            "?",
+            "<<",
+            "{",
+            "}",
+            "[",
+            "]",
+            "a",
+            "key",
+            "value",
+            "ü",
+            "漢字",
+            "😀",
+            "\u0000",
+            "\u0007",
+            "\u0085",
+            "\u00a0",
+            "\u2028",
+            "\ufeff",
+            "\ufffd",
+            "export ",
+            "=",
+            "a=b",
+            "a: b",
+            "---",
+            "...",
+            "2026-01-01",
+            "22:22",
+            "x\n  y\n",
+            "x \ny\n",
+            "\uff1d1",
+            "Null",
+            "C:\\new\\temp",
+            "😀x".repeat(400));
+
+    private static final List<String> NAMES = List.of(
+            "a",
+            "b",
+            "A",
+            "no",
+            "null",
+            "0123",
+            "db",
+            "host",
+            "",
+            "=x",
+            "-1",
+            "x y",
+            "#",
+            "!",
+            "a:b",
+            "ü",
+            "漢",
+            "..",
+            ".",
+            "<<",
+            "'",
+            "\"",
+            "\\",
+            "a=b",
+            "_",
+            "key",
+            "value",
+            " ",
+            "~",
+            "Null",
+            "kvs",
+            "header",
+            "revision",
+            "count",
+            "action",
+            "node",
+            ".git",
+            ".DS_Store",
+            "a\nb",
+            "a,b",
+            "a;b",
+            "\t",
+            "😀");
+
+    /** The slash for every second seed, and all separators in turn for the others. */
+    private static char separator(int seed) {
+        return seed % 2 == 0 ? '/' : Key.SEPARATORS.charAt(seed / 2 % Key.SEPARATORS.length());
+    }
+
+    private static List<FileEntry> entries(int seed) {
+        Random random = new Random(seed);
+        Map<String, FileEntry> entries = new LinkedHashMap<>();
+        int count = 1 + random.nextInt(5);
+        for (int i = 0; i < count; i++) {
+            String name = join(random, NAMES, 1 + random.nextInt(3), String.valueOf(separator(seed)));
+            Bytes value = Bytes.of(join(random, AWKWARD, random.nextInt(4), ""));
+            if (random.nextInt(8) == 0) {
+                byte[] binary = new byte[1 + random.nextInt(6)];
+                random.nextBytes(binary);
+                // In base64, 0xf8 starts with "+", as a spreadsheet formula does.
+                binary[0] = (byte) (0xf8 + random.nextInt(8));
+                value = random.nextBoolean() ? Bytes.of(binary) : value.concat(Bytes.of(binary));
+            }
+            Optional<Duration> ttl = random.nextInt(4) == 0 ? Optional.of(Duration.ofSeconds(60)) : Optional.empty();
+            entries.put(name, new FileEntry(Bytes.of(name), value, ttl));
+        }
+        return List.copyOf(entries.values());
+    }
+
+    private static String join(Random random, List<String> parts, int count, String between) {
+        return random.ints(count, 0, parts.size()).mapToObj(parts::get).collect(Collectors.joining(between));
+    }
+
+    @ParameterizedTest
+    @EnumSource(value = FileFormat.class, names = "FOLDER", mode = EnumSource.Mode.EXCLUDE)
+    void aFileHasWhatWasWritten(FileFormat format) throws Exception {
+        for (int seed = 0; seed < RUNS; seed++) {
+            List<FileEntry> entries = entries(seed);
+            Export export = Exports.of(entries, format, separator(seed));
+            FileContents fitted = Exports.contents(export);
+            StringWriter out = new StringWriter();
+            export.write(out, () -> false, _ -> {});
+            String text = out.toString();
+            FileContents read =
+                    KeyFiles.read("x." + format.extension(), text.getBytes(StandardCharsets.UTF_8), separator(seed));
+            assertThat(sorted(read.entries()))
+                    .as("seed %d: %s", seed, text)
+                    .isEqualTo(sorted(withTimes(fitted.entries(), format)));
+            assertThat(read.losses()).isEqualTo(Losses.NONE);
+            assertOnlyReportedLosses(entries, fitted, format, seed);
+        }
+    }
+
+    @Test
+    void aFolderHasWhatWasWritten(@TempDir Path home) throws Exception {
+        for (int seed = 0; seed < RUNS / 4; seed++) {
+            Path folder = home.resolve("f" + seed);
+            List<FileEntry> entries = entries(seed);
+            Export export = Exports.of(entries, FileFormat.FOLDER, separator(seed));
+            FileContents fitted = Exports.contents(export);
+            // An empty part would make the path absolute.
+            assertThat(fitted.entries())
+                    .as("seed %d", seed)
+                    .allSatisfy(entry -> assertThat(entry.name()
+                                    .text()
+                                    .replace(export.separator(), '/')
+                                    .split("/", -1))
+                            .doesNotContain("", ".", ".."));
+            export.write(folder, _ -> {});
+            assertThat(sorted(KeyFiles.read(folder, separator(seed)).entries()))
+                    .as("seed %d", seed)
+                    .isEqualTo(sorted(withTimes(fitted.entries(), FileFormat.FOLDER)));
+            assertOnlyReportedLosses(entries, fitted, FileFormat.FOLDER, seed);
+        }
+    }
+
+    @Test
+    @DisabledOnOs(OS.WINDOWS)
+    void folderExportIsPrivate(@TempDir Path home) throws Exception {
+        Path folder = home.resolve("secrets");
+        Exports.of(List.of(new FileEntry("default/db", "password")), FileFormat.FOLDER, '/')
+                .write(folder, _ -> {});
+
+        List<String> modes = new ArrayList<>();
+        for (String path : List.of("", "default", "default/db")) {
+            modes.add(PosixFilePermissions.toString(Files.getPosixFilePermissions(folder.resolve(path))));
+        }
+        assertThat(modes).containsExactly("rwx------", "rwx------", "rw-------");
+    }
+
+    /** Every key is exported with its name and value, or is reported as omitted or renamed. */
+    private static void assertOnlyReportedLosses(
+            List<FileEntry> entries, FileContents exported, FileFormat format, int seed) {
+        int omitted = exported.losses().count(Loss.BYTES);
+        assertThat(exported.entries()).as("seed %d", seed).hasSize(entries.size() - omitted);
+        assertThat(exported.entries())
+                .as("seed %d", seed)
+                .extracting(FileEntry::value)
+                .isSubsetOf(entries.stream().map(FileEntry::value).toList());
+        Bytes prefix = format == FileFormat.ETCDCTL ? Bytes.of(separator(seed) + "d" + separator(seed)) : Bytes.EMPTY;
+        assertThat(entries)
+                .as("seed %d", seed)
+                .filteredOn(entry -> !exported.entries().contains(entry.called(prefix.concat(entry.name()))))
+                .hasSize(omitted + exported.losses().count(Loss.RENAMED));
+    }
+
+    private static List<FileEntry> withTimes(List<FileEntry> entries, FileFormat format) {
+        return format.hasTimes()
+                ? entries
+                : entries.stream()
+                        .map(entry -> new FileEntry(entry.name(), entry.value()))
+                        .toList();
+    }
+
+    /** Some formats keep no order. */
+    private static List<FileEntry> sorted(List<FileEntry> entries) {
+        List<FileEntry> sorted = new ArrayList<>(entries);
+        sorted.sort(Comparator.comparing(FileEntry::name));
+        return sorted;
+    }
+}

@@ -1,0 +1,44 @@
+package io.e3fx.keyspace.formats;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.e3fx.launcher.client.Bytes;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class SpoolTest {
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 100, 3000})
+    void entriesComeBackSortedFromMemoryAndFromDisk(int count) {
+        Random random = new Random(count);
+        List<Spool.Item> expected = new ArrayList<>();
+        try (Spool spool = new Spool()) {
+            for (int i = 0; i < count; i++) {
+                Optional<Duration> ttl = i % 2 == 0 ? Optional.of(Duration.ofSeconds(i)) : Optional.empty();
+                FileEntry entry = new FileEntry(bytes(random, 20), bytes(random, 10_000), ttl);
+                Spool.Item item = new Spool.Item(bytes(random, 3), random.nextLong(), entry);
+                expected.add(item);
+                spool.add(item.order(), item.rank(), entry);
+            }
+            expected.sort(Comparator.comparing(Spool.Item::order).thenComparingLong(Spool.Item::rank));
+            for (int pass = 0; pass < 2; pass++) {
+                List<Spool.Item> actual = new ArrayList<>();
+                spool.forEach(actual::add);
+                assertThat(actual).isEqualTo(expected);
+            }
+        }
+    }
+
+    private static Bytes bytes(Random random, int maxSize) {
+        byte[] bytes = new byte[random.nextInt(maxSize)];
+        random.nextBytes(bytes);
+        return Bytes.of(bytes);
+    }
+}

@@ -1,0 +1,22 @@
+package io.e3fx.testkit;
+
+import io.e3fx.launcher.client.ClusterClient;
+import io.e3fx.launcher.client.EtcdException;
+import io.e3fx.launcher.client.Event;
+import io.e3fx.launcher.client.Write;
+import io.e3fx.launcher.client.WriteOutcome;
+
+/** Writes that a test expects to succeed. */
+public final class Writes {
+    private Writes() {}
+
+    /** Throws the failure of a write that was rejected or has an unknown outcome. A conflict fails the test. */
+    public static Event applied(ClusterClient client, Write write) throws EtcdException {
+        return switch (client.keys().write(write)) {
+            case WriteOutcome.Applied(Event event) -> event;
+            case WriteOutcome.Rejected(EtcdException failure) -> throw failure;
+            case WriteOutcome.Unknown(EtcdException failure) -> throw failure;
+            case WriteOutcome.Conflict conflict -> throw new AssertionError(conflict);
+        };
+    }
+}

@@ -1,5 +1,6 @@
 package io.e3fx.app;
 
+import io.e3fx.launcher.cluster.ClusterName;
 import io.e3fx.app.events.EventsTool;
 import io.e3fx.app.local.LocalClusterControl;
 import io.e3fx.app.page.AppCommand;
@@ -55,7 +56,7 @@ public final class Rehearsal extends Application {
     @Override
     public void init() throws ClusterException, InterruptedException {
         LocalClusterControl.found(
-                new ClusterHome(home()).folder(ClusterHome.DEFAULT_CLUSTER), ClusterSpec.of(MEMBERS, BASE_PORT));
+                new ClusterHome(home()).folder(ClusterName.DEFAULT), ClusterSpec.of(MEMBERS, BASE_PORT));
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.e3fx.app;
 
+import io.e3fx.launcher.cluster.ClusterName;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.fx.FxExtension;
@@ -48,7 +49,7 @@ class AppKeptRunningIT {
     /** Runs an app that starts the members, sets them to keep running, and exits. */
     @BeforeAll
     static void leaveMembersRunning() {
-        known = new ClusterHome(home).cluster(ClusterHome.DEFAULT_CLUSTER);
+        known = new ClusterHome(home).cluster(ClusterName.DEFAULT);
         try (LocalClusterControl earlier = new LocalClusterControl(known.folder(), new ClusterTexts(Texts.load()))) {
             assertThat(earlier.start(ClusterSpec.ANY, _ -> {}, _ -> {}))
                     .isInstanceOfSatisfying(

@@ -1,5 +1,6 @@
 package io.e3fx.app;
 
+import io.e3fx.launcher.cluster.ClusterName;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.fx.FxExtension;
@@ -140,7 +141,7 @@ class AppLocalClusterIT {
 
     @Test
     void restartsAnotherOwnersClusterAndWipesAFailedMember() throws Exception {
-        Path data = new ClusterHome(folder).folder(ClusterHome.DEFAULT_CLUSTER);
+        Path data = new ClusterHome(folder).folder(ClusterName.DEFAULT);
         try (LocalCluster theirs = LocalCluster.open(data, NodeRuntime.find(), _ -> {})) {
             theirs.start();
             theirs.awaitReady(START);
@@ -175,6 +176,6 @@ class AppLocalClusterIT {
     }
 
     private KnownCluster known() {
-        return new ClusterHome(folder).cluster(ClusterHome.DEFAULT_CLUSTER);
+        return new ClusterHome(folder).cluster(ClusterName.DEFAULT);
     }
 }

@@ -1,5 +1,6 @@
 package io.e3fx.app;
 
+import io.e3fx.launcher.cluster.ClusterName;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
@@ -71,7 +72,7 @@ class ExperimentsIT {
 
     @BeforeAll
     static void startCluster() throws Exception {
-        known = new ClusterHome(home).cluster(ClusterHome.DEFAULT_CLUSTER);
+        known = new ClusterHome(home).cluster(ClusterName.DEFAULT);
         cluster = LocalCluster.open(known.folder(), ClusterSpec.of(3, FreePorts.next()), NodeRuntime.find(), _ -> {});
         cluster.start();
         cluster.awaitReady(PATIENCE);

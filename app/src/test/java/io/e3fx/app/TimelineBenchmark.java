@@ -1,5 +1,6 @@
 package io.e3fx.app;
 
+import io.e3fx.launcher.cluster.ClusterName;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.fx.FxExtension;
@@ -65,7 +66,7 @@ class TimelineBenchmark {
     @Start
     void start(Stage stage) throws Exception {
         LocalCluster.open(
-                        new ClusterHome(home).folder(ClusterHome.DEFAULT_CLUSTER),
+                        new ClusterHome(home).folder(ClusterName.DEFAULT),
                         ClusterSpec.of(3, FreePorts.next()),
                         NodeRuntime.find(),
                         _ -> {})

@@ -1,5 +1,6 @@
 package io.e3fx.app.local;
 
+import io.e3fx.launcher.cluster.ClusterName;
 import io.e3fx.app.fx.Background;
 import io.e3fx.launcher.client.Endpoint;
 import io.e3fx.launcher.cluster.ClusterException;
@@ -79,13 +80,13 @@ public final class LocalClusters implements AutoCloseable {
 
     /** The default cluster, which the Start button starts. */
     public LocalViewModel usual() {
-        return named(ClusterHome.DEFAULT_CLUSTER);
+        return named(ClusterName.DEFAULT);
     }
 
     /**
      * The cluster of this name, whether it exists or not.
      *
-     * @param name see {@link ClusterHome#isName}
+     * @param name see {@link ClusterName#isValid}
      */
     public LocalViewModel named(String name) {
         return Optional.ofNullable(models.get(name)).orElseGet(() -> open(name));

@@ -1,5 +1,6 @@
 package io.e3fx.app.local;
 
+import io.e3fx.launcher.cluster.ClusterName;
 import io.e3fx.app.experiments.ExperimentsViewModel;
 import io.e3fx.app.fx.Background;
 import io.e3fx.app.fx.FxBatch;
@@ -119,7 +120,7 @@ public final class LocalViewModel implements MemberActions, AutoCloseable {
 
     /** Whether this is the default cluster, which the Start button starts. */
     public boolean isUsual() {
-        return name().equals(ClusterHome.DEFAULT_CLUSTER);
+        return name().equals(ClusterName.DEFAULT);
     }
 
     public Path folder() {

@@ -1,5 +1,6 @@
 package io.e3fx.app.local;
 
+import io.e3fx.launcher.cluster.ClusterName;
 import io.e3fx.launcher.cluster.ClusterHome;
 import java.util.Collection;
 import java.util.List;
@@ -15,7 +16,7 @@ public final class NewCluster {
     /** Whether a name can be used. */
     enum Verdict {
         GOOD,
-        /** The name has characters that {@link ClusterHome#isName} does not allow. */
+        /** The name has characters that {@link ClusterName#isValid} does not allow. */
         NO_NAME,
         /** A cluster with this name exists. Case is ignored, because some file systems ignore it. */
         TAKEN
@@ -24,7 +25,7 @@ public final class NewCluster {
     private NewCluster() {}
 
     static Verdict check(String name, Collection<String> taken) {
-        if (!ClusterHome.isName(name)) {
+        if (!ClusterName.isValid(name)) {
             return Verdict.NO_NAME;
         }
         return taken.stream().anyMatch(name::equalsIgnoreCase) ? Verdict.TAKEN : Verdict.GOOD;
@@ -32,7 +33,7 @@ public final class NewCluster {
 
     /** Returns an unused name: the default cluster's, or else cluster2, cluster3, and so on. */
     static String freeName(Collection<String> taken) {
-        String name = ClusterHome.DEFAULT_CLUSTER;
+        String name = ClusterName.DEFAULT;
         for (int number = 2; check(name, taken) == Verdict.TAKEN; number++) {
             name = "cluster" + number;
         }

@@ -1,5 +1,6 @@
 package io.e3fx.app.local;
 
+import io.e3fx.launcher.cluster.ClusterName;
 import io.e3fx.app.fx.Background;
 import io.e3fx.app.fx.Banner;
 import io.e3fx.app.fx.Nodes;
@@ -71,7 +72,7 @@ public final class NewClusterDialog extends RequestDialog {
         name.setText(NewCluster.freeName(
                 snapshot.isEmpty()
                         ? taken
-                        : Stream.concat(taken.stream(), Stream.of(ClusterHome.DEFAULT_CLUSTER))
+                        : Stream.concat(taken.stream(), Stream.of(ClusterName.DEFAULT))
                                 .toList()));
         members = snapshot.isEmpty() ? NewCluster.USUAL_SIZE : 1;
         from = new PathField("new-cluster-from", texts);

@@ -1,5 +1,6 @@
 package io.e3fx.launcher.cli;
 
+import io.e3fx.launcher.cluster.ClusterName;
 import io.e3fx.launcher.cli.terminal.AnsiColours;
 import io.e3fx.launcher.cli.terminal.Console;
 import io.e3fx.launcher.cluster.ClusterHome;
@@ -49,8 +50,8 @@ record CommandContext(Console console, Map<String, String> environment, ClusterH
     KnownCluster cluster(Optional<String> named) throws CommandFailure {
         String name = named.or(() ->
                         Optional.ofNullable(environment.get(CLUSTER_VARIABLE)).filter(value -> !value.isBlank()))
-                .orElse(ClusterHome.DEFAULT_CLUSTER);
-        if (!ClusterHome.isName(name)) {
+                .orElse(ClusterName.DEFAULT);
+        if (!ClusterName.isValid(name)) {
             throw new CommandFailure(
                     ExitCode.USAGE,
                     "invalid cluster name '" + name + "': use letters, digits, dots, underscores and hyphens");
@@ -73,7 +74,7 @@ record CommandContext(Console console, Map<String, String> environment, ClusterH
         String hint = SimilarWord.to(name, names)
                 .map(near -> ": did you mean '" + near + "'?")
                 .orElseGet(() -> ": start it with '"
-                        + UpCommand.line(name)
+                        + ClusterName.commandLine("up", name)
                         + "'"
                         + (names.isEmpty() ? "" : "; 'e3fx ls' lists all clusters"));
         throw new CommandFailure(ExitCode.FAILED, "cluster '" + name + "' does not exist" + hint);

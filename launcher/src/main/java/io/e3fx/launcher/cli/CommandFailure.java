@@ -1,5 +1,6 @@
 package io.e3fx.launcher.cli;
 
+import io.e3fx.launcher.cluster.ClusterName;
 import io.e3fx.launcher.cluster.KnownCluster;
 
 /** Thrown when a command fails. The message is a single line for the user. */
@@ -17,7 +18,7 @@ final class CommandFailure extends Exception {
     static CommandFailure notRunning(KnownCluster cluster) {
         return new CommandFailure(
                 ExitCode.NOT_RUNNING,
-                "cluster '" + cluster.name() + "' is not running: start it with '" + UpCommand.line(cluster.name())
+                "cluster '" + cluster.name() + "' is not running: start it with '" + ClusterName.commandLine("up", cluster.name())
                         + "'");
     }
 

@@ -1,5 +1,6 @@
 package io.e3fx.launcher.cli;
 
+import io.e3fx.launcher.cluster.ClusterName;
 import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.ClientLimits;
 import io.e3fx.launcher.client.ClientOptions;
@@ -174,7 +175,7 @@ final class DuCommand implements Callable<Integer> {
     /** A cluster takes precedence over a file of the same name. */
     private Optional<Path> fileInPlaceOfName() {
         return cluster.name()
-                .filter(name -> !ClusterHome.isName(name)
+                .filter(name -> !ClusterName.isValid(name)
                         || (!place.home().cluster(name).exists() && (name.contains(".") || new File(name).exists())))
                 .map(Path::of);
     }

@@ -1,5 +1,6 @@
 package io.e3fx.launcher.cli;
 
+import io.e3fx.launcher.cluster.ClusterName;
 import io.e3fx.launcher.cluster.ClusterHome;
 import io.e3fx.launcher.cluster.ClusterLayout;
 import io.e3fx.launcher.cluster.ClusterStatus;
@@ -66,7 +67,7 @@ final class FailedMember {
 
     private static String command(String verb, ClusterLayout cluster, MemberLayout member) {
         String name = String.valueOf(cluster.folder().getFileName());
-        String where = name.equals(ClusterHome.DEFAULT_CLUSTER) ? "" : "-c " + name + " ";
+        String where = name.equals(ClusterName.DEFAULT) ? "" : "-c " + name + " ";
         return "e3fx " + verb + " " + where + member.name();
     }
 }

@@ -1,5 +1,6 @@
 package io.e3fx.launcher.cli;
 
+import io.e3fx.launcher.cluster.ClusterName;
 import io.e3fx.launcher.cluster.ClusterException;
 import io.e3fx.launcher.cluster.ClusterHome;
 import io.e3fx.launcher.cluster.ClusterStatus;
@@ -67,7 +68,7 @@ final class MembershipCommands {
         @Override
         void run(KnownCluster known, ClusterStatus seen) throws CommandFailure, ClusterException, InterruptedException {
             requireRunning(known, seen);
-            if (name.isPresent() && !ClusterHome.isName(name.get())) {
+            if (name.isPresent() && !ClusterName.isValid(name.get())) {
                 throw new CommandFailure(
                         ExitCode.USAGE,
                         "invalid member name '" + name.get() + "': use letters, digits, dots, underscores and hyphens");

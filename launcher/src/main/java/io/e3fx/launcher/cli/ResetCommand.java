@@ -1,5 +1,6 @@
 package io.e3fx.launcher.cli;
 
+import io.e3fx.launcher.cluster.ClusterName;
 import io.e3fx.launcher.cluster.ClusterException;
 import io.e3fx.launcher.cluster.KnownCluster;
 import java.io.IOException;
@@ -46,7 +47,7 @@ final class ResetCommand implements Callable<Integer> {
             known.wipe(KnownCluster.Extent.DATA);
             place.console()
                     .out()
-                    .println(known.name() + ": data deleted; '" + UpCommand.line(known.name())
+                    .println(known.name() + ": data deleted; '" + ClusterName.commandLine("up", known.name())
                             + "' bootstraps the cluster again");
         }
         return ExitCode.OK;

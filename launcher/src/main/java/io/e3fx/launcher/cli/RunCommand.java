@@ -1,5 +1,6 @@
 package io.e3fx.launcher.cli;
 
+import io.e3fx.launcher.cluster.ClusterName;
 import io.e3fx.launcher.cluster.ClusterException;
 import io.e3fx.launcher.cluster.ClusterHome;
 import io.e3fx.launcher.cluster.ClusterLayout;
@@ -131,7 +132,7 @@ final class RunCommand implements Callable<Integer> {
 
     private Process start(ClusterHome home, ClusterLayout layout) throws CommandFailure {
         ProcessBuilder builder = new ProcessBuilder(command);
-        builder.environment().putAll(EnvCommand.variables(ClusterHome.DEFAULT_CLUSTER, 3, layout));
+        builder.environment().putAll(EnvCommand.variables(ClusterName.DEFAULT, 3, layout));
         builder.environment().put("E3FX_HOME", home.root().toString());
         if (context.console().isOfProcess()) {
             builder.redirectInput(ProcessBuilder.Redirect.INHERIT);

@@ -119,16 +119,6 @@ final class UpCommand implements Callable<Integer> {
         this.place = place;
     }
 
-    /** Returns the command line that starts the named cluster. */
-    static String line(String name) {
-        return line("up", name);
-    }
-
-    /** Returns the command line that runs {@code command} on the named cluster. */
-    static String line(String command, String name) {
-        return "e3fx " + command + (name.equals(ClusterHome.DEFAULT_CLUSTER) ? "" : " " + name);
-    }
-
     @Override
     public Integer call() throws CommandFailure, InterruptedException, IOException {
         KnownCluster known = place.cluster(cluster.name());

@@ -1,5 +1,6 @@
 package io.e3fx.launcher.cli;
 
+import io.e3fx.launcher.cluster.ClusterName;
 import io.e3fx.launcher.cli.terminal.AnsiColours;
 import io.e3fx.launcher.cli.terminal.Console;
 import io.e3fx.launcher.cli.terminal.Table;
@@ -206,7 +207,7 @@ final class UpReport implements ClusterListener {
     void memoryPending(String cluster) {
         console.out()
                 .println("The memory setting is saved, but running members keep their current heap: restart"
-                        + " them with '" + UpCommand.line("down", cluster) + "' and '" + UpCommand.line(cluster)
+                        + " them with '" + ClusterName.commandLine("down", cluster) + "' and '" + ClusterName.commandLine("up", cluster)
                         + "'.");
     }
 
@@ -251,7 +252,7 @@ final class UpReport implements ClusterListener {
 
     private static String nextCommands(ClusterLayout layout) {
         String name = String.valueOf(layout.folder().getFileName());
-        return "list them with '" + UpCommand.line("ps", name) + "', stop them with '" + UpCommand.line("down", name)
+        return "list them with '" + ClusterName.commandLine("ps", name) + "', stop them with '" + ClusterName.commandLine("down", name)
                 + "'.";
     }
 

@@ -1,5 +1,10 @@
 package io.e3fx.launcher.cluster;
 
+import java.nio.file.FileSystemException;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.AccessDeniedException;
+import java.io.IOException;
 import java.util.Optional;
 
 /** Thrown when an operation on a local cluster fails. The one-line message gives the user the cause and a fix. */
@@ -32,5 +37,16 @@ public sealed class ClusterException extends Exception permits ClusterInUseExcep
     /** Returns the structured reason, for callers that supply their own text. Rare failures have only a message. */
     public Optional<Refusal> refusal() {
         return refusal;
+    }
+
+    /** Describes an I/O error for the user, adding the cause if the exception's message is only a path. */
+    static String reason(IOException e) {
+        return switch (e) {
+            case AccessDeniedException denied -> denied.getFile() + ": permission denied";
+            case FileAlreadyExistsException there -> there.getFile() + " is not a directory";
+            case NoSuchFileException missing -> missing.getFile() + ": no such file or directory";
+            case FileSystemException other when other.getReason() != null -> other.getFile() + ": " + other.getReason();
+            default -> e.getMessage() == null ? e.getClass().getSimpleName() : e.getMessage();
+        };
     }
 }

@@ -1,5 +1,6 @@
 package io.e3fx.launcher.cluster;
 
+import java.util.HashMap;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,11 +18,6 @@ import java.util.stream.Stream;
  * @param root the e3fx directory within the platform's data directory, unless the user has configured another
  */
 public record ClusterHome(Path root) {
-
-    /** The cluster that commands use when no name is given. */
-    public static final String DEFAULT_CLUSTER = "default";
-
-    private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,63}");
 
     public ClusterHome {
         root = root.toAbsolutePath().normalize();
@@ -65,7 +61,7 @@ public record ClusterHome(Path root) {
      * @param name letters, digits, dots, underscores and hyphens, 64 at most, beginning with a letter or digit
      */
     public Path folder(String name) {
-        if (!isName(name)) {
+        if (!ClusterName.isValid(name)) {
             throw new IllegalArgumentException("invalid cluster name '" + name
                     + "': use at most 64 letters, digits, dots, underscores and hyphens");
         }
@@ -87,12 +83,12 @@ public record ClusterHome(Path root) {
     }
 
     /** Returns the clusters in the given directory, sorted by name. */
-    static List<KnownCluster> clustersIn(Path clusters) throws IOException {
+    private static List<KnownCluster> clustersIn(Path clusters) throws IOException {
         if (!Files.isDirectory(clusters)) {
             return List.of();
         }
         try (Stream<Path> folders = Files.list(clusters)) {
-            return folders.filter(folder -> isName(folder.getFileName().toString()))
+            return folders.filter(folder -> ClusterName.isValid(folder.getFileName().toString()))
                     .map(KnownCluster::new)
                     .filter(KnownCluster::exists)
                     .sorted(Comparator.comparing(KnownCluster::name))
@@ -100,14 +96,28 @@ public record ClusterHome(Path root) {
         }
     }
 
-    /** Returns whether the string is a valid cluster name. */
-    public static boolean isName(String name) {
-        return NAME.matcher(name).matches();
-    }
-
     private static Optional<Path> variable(Map<String, String> environment, String name) {
         return Optional.ofNullable(environment.get(name))
                 .filter(value -> !value.isBlank())
                 .map(Path::of);
+    }
+
+    /**
+     * Collects the ports of all clusters except the given one. Reads each cluster's file once, and skips corrupt files.
+     *
+     * @throws IOException if the parent directory cannot be read
+     */
+    static OtherClusterPorts portsOfOtherClusters(Path folder) throws IOException {
+        Path own = folder.toAbsolutePath();
+        Map<Integer, String> owners = new HashMap<>();
+        for (KnownCluster other : clustersIn(OtherClusterPorts.clusters(own))) {
+            if (!other.folder().equals(own)) {
+                for (MemberPorts ports : other.ports()) {
+                    owners.putIfAbsent(ports.clientPort(), other.name());
+                    owners.putIfAbsent(ports.peerPort(), other.name());
+                }
+            }
+        }
+        return new OtherClusterPorts(owners);
     }
 }

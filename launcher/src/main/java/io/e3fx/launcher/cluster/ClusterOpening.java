@@ -124,8 +124,8 @@ record ClusterOpening(
         }
         // No other process may choose ports until these are recorded.
         try (ClustersLock _ = ClustersLock.take(files.clusters())) {
-            PortPlan plan = PortPlan.founding(wanted.ports(), OtherClusterPorts.of(folder), PortProbe.ofLoopback());
-            ClusterRecord cluster = wanted.withPorts(plan).with(settings.founding());
+            PortPlan plan = PortPlan.founding(wanted.ports(), ClusterHome.portsOfOtherClusters(folder), PortProbe.ofLoopback());
+            ClusterRecord cluster = plan.applyTo(wanted).with(settings.founding());
             Files.deleteIfExists(files.initialSnapshot());
             if (wish.from().isPresent()) {
                 wish.from().get().copyTo(files.initialSnapshot());
@@ -155,8 +155,8 @@ record ClusterOpening(
         }
         try (ClustersLock _ = ClustersLock.take(files.clusters())) {
             PortPlan plan = PortPlan.restarting(
-                    remembered, looked, OtherClusterPorts.of(files.folder()), PortProbe.ofLoopback());
-            ClusterRecord cluster = remembered.withPorts(plan);
+                    remembered, looked, ClusterHome.portsOfOtherClusters(files.folder()), PortProbe.ofLoopback());
+            ClusterRecord cluster = plan.applyTo(remembered);
             // Record the ports while holding the lock, so that other commands see them as taken.
             files.save(cluster);
             return new ClusterOpening(files, lock, cluster, plan.shifts(), found);
@@ -196,19 +196,8 @@ record ClusterOpening(
     }
 
     static ClusterException unusable(Path folder, IOException e) {
-        String remedy = DiskSpaceWait.namesFullDisk(reason(e)) ? "; free disk space and try again" : "";
-        return new ClusterException(Refusal.of(Refusal.Reason.FOLDER, folder, reason(e) + remedy), e);
-    }
-
-    /** Describes an I/O error for the user, adding the cause if the exception's message is only a path. */
-    static String reason(IOException e) {
-        return switch (e) {
-            case AccessDeniedException denied -> denied.getFile() + ": permission denied";
-            case FileAlreadyExistsException there -> there.getFile() + " is not a directory";
-            case NoSuchFileException missing -> missing.getFile() + ": no such file or directory";
-            case FileSystemException other when other.getReason() != null -> other.getFile() + ": " + other.getReason();
-            default -> e.getMessage() == null ? e.getClass().getSimpleName() : e.getMessage();
-        };
+        String remedy = DiskSpaceWait.namesFullDisk(ClusterException.reason(e)) ? "; free disk space and try again" : "";
+        return new ClusterException(Refusal.of(Refusal.Reason.FOLDER, folder, ClusterException.reason(e) + remedy), e);
     }
 
     private static Map<String, ProcessHandle> find(ClusterRecord remembered, ProcessTable runs) {

@@ -32,7 +32,7 @@ record ClusterRecord(List<Entry> members, OptionalInt basePort, ClusterSettings 
 
         Entry {
             // The name is used in file names.
-            if (!ClusterHome.isName(name)) {
+            if (!ClusterName.isValid(name)) {
                 throw new IllegalArgumentException("invalid member name: " + name);
             }
         }
@@ -67,7 +67,7 @@ record ClusterRecord(List<Entry> members, OptionalInt basePort, ClusterSettings 
         }
 
         /** Returns a copy with new ports. A client port that was in use remains the preferred one. */
-        private Entry on(MemberPorts next, OptionalInt busy) {
+        Entry on(MemberPorts next, OptionalInt busy) {
             int own = isDisplaced() ? ownClientPort : busy.orElse(next.clientPort());
             return new Entry(name, next, own, origin, unfinished);
         }
@@ -137,25 +137,8 @@ record ClusterRecord(List<Entry> members, OptionalInt basePort, ClusterSettings 
         return ports;
     }
 
-    ClusterRecord withPorts(PortPlan plan) {
-        return new ClusterRecord(
-                members.stream()
-                        .map(m -> m.on(chosen(plan.ports(), m.name()), plan.busyClientPort(m.name())))
-                        .toList(),
-                basePort,
-                settings);
-    }
-
     ClusterRecord with(ClusterSettings next) {
         return new ClusterRecord(members, basePort, next);
-    }
-
-    private static MemberPorts chosen(Map<String, MemberPorts> ports, String name) {
-        MemberPorts chosen = ports.get(name);
-        if (chosen == null) {
-            throw new NoSuchElementException("no ports for " + name);
-        }
-        return chosen;
     }
 
     /** Returns a copy in which the entry replaces the one with the same name, or is appended if there is none. */

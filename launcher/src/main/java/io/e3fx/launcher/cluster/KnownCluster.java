@@ -243,7 +243,7 @@ public final class KnownCluster {
                 deleteFolder(own);
             }
         } catch (IOException e) {
-            throw new ClusterException("cannot delete " + ClusterOpening.reason(e), e);
+            throw new ClusterException("cannot delete " + ClusterException.reason(e), e);
         }
     }
 

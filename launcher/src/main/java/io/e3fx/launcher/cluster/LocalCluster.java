@@ -383,7 +383,7 @@ public final class LocalCluster implements AutoCloseable {
             opening.files().save(next);
             opening.files().saveOwner(changed.endpoints());
         } catch (IOException e) {
-            throw new ClusterException("cannot write " + ClusterOpening.reason(e), e);
+            throw new ClusterException("cannot write " + ClusterException.reason(e), e);
         }
         record = next;
         layout = changed;

@@ -94,7 +94,7 @@ public final class MachineCheck {
         } catch (IOException e) {
             return MachineFinding.fail(
                     "disk",
-                    "cannot write a test file: " + ClusterOpening.reason(e),
+                    "cannot write a test file: " + ClusterException.reason(e),
                     "Check the disk that holds " + folder + ".");
         }
     }
@@ -121,7 +121,7 @@ public final class MachineCheck {
         } catch (IOException e) {
             return MachineFinding.warn(
                     "space",
-                    "cannot determine the free space: " + ClusterOpening.reason(e),
+                    "cannot determine the free space: " + ClusterException.reason(e),
                     "Make sure that 1 GiB is free.");
         }
     }
@@ -206,7 +206,7 @@ public final class MachineCheck {
 
     private OtherClusterPorts otherPorts() {
         try {
-            return OtherClusterPorts.of(cluster.folder());
+            return ClusterHome.portsOfOtherClusters(cluster.folder());
         } catch (IOException _) {
             // The directory check reports this.
             return OtherClusterPorts.NONE;

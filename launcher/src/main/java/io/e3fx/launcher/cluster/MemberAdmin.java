@@ -128,7 +128,7 @@ public record MemberAdmin(MemberLayout member, ClientLimits limits) {
         try (AdminClient admin = client()) {
             return request.send(admin);
         } catch (IOException e) {
-            throw new ClusterException("cannot read " + ClusterOpening.reason(e), e);
+            throw new ClusterException("cannot read " + ClusterException.reason(e), e);
         } catch (EtcdException e) {
             throw new ClusterException(member.name() + " " + problem + ": " + e.getMessage(), e);
         }

@@ -130,13 +130,13 @@ final class MemberChanges {
         Path folder = cluster.layout().folder();
         try (ClustersLock _ = ClustersLock.take(OtherClusterPorts.clusters(folder))) {
             PortPlan plan =
-                    PortPlan.joining(cluster.record(), name, OtherClusterPorts.of(folder), PortProbe.ofLoopback());
+                    PortPlan.joining(cluster.record(), name, ClusterHome.portsOfOtherClusters(folder), PortProbe.ofLoopback());
             plan.shifts().forEach(cluster::happened);
             MemberPorts ports = plan.ports().firstEntry().getValue();
             cluster.put(new Entry(name, ports, Origin.JOINED, Optional.of(new Unfinished.Joining())));
             cluster.happened(new ClusterEvent.PortsChosen(name, ports));
         } catch (IOException e) {
-            throw new ClusterException("cannot use " + ClusterOpening.reason(e), e);
+            throw new ClusterException("cannot use " + ClusterException.reason(e), e);
         }
     }
 
@@ -224,7 +224,7 @@ final class MemberChanges {
             Folders.delete(member.logFile());
             Folders.delete(NodeLog.older(member.logFile()));
         } catch (IOException e) {
-            throw new ClusterException("cannot delete " + ClusterOpening.reason(e), e);
+            throw new ClusterException("cannot delete " + ClusterException.reason(e), e);
         }
         cluster.forget(name);
         cluster.happened(new ClusterEvent.Removed(name));
@@ -259,7 +259,7 @@ final class MemberChanges {
         try {
             Folders.delete(member.dataDirectory());
         } catch (IOException e) {
-            throw new ClusterException("cannot delete " + ClusterOpening.reason(e), e);
+            throw new ClusterException("cannot delete " + ClusterException.reason(e), e);
         }
     }
 
@@ -284,7 +284,7 @@ final class MemberChanges {
 
     private static String newName(ClusterRecord record, Optional<String> wanted) throws ClusterException {
         String name = wanted.orElseGet(record::nextName);
-        if (!ClusterHome.isName(name)) {
+        if (!ClusterName.isValid(name)) {
             throw new ClusterException(
                     "invalid member name '" + name + "': use letters, digits, dots, underscores and hyphens");
         }

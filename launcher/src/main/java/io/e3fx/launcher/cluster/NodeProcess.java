@@ -119,7 +119,7 @@ final class NodeProcess {
                     .start();
         } catch (IOException e) {
             fail(new ProcessState.Failed(
-                    OptionalInt.of(ProcessState.Failed.NOT_STARTED), List.of(ClusterOpening.reason(e))));
+                    OptionalInt.of(ProcessState.Failed.NOT_STARTED), List.of(ClusterException.reason(e))));
             return;
         }
         asked = false;

@@ -7,6 +7,6 @@ public final class NotRunningException extends ClusterException {
 
     NotRunningException(String cluster) {
         super("cluster '" + cluster + "' is not running: start it with 'e3fx up"
-                + (cluster.equals(ClusterHome.DEFAULT_CLUSTER) ? "" : " " + cluster) + "'");
+                + (cluster.equals(ClusterName.DEFAULT) ? "" : " " + cluster) + "'");
     }
 }

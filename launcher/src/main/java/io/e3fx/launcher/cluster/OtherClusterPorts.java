@@ -19,25 +19,6 @@ record OtherClusterPorts(Map<Integer, String> owners) {
         owners = Map.copyOf(owners);
     }
 
-    /**
-     * Collects the ports of all clusters except the given one. Reads each cluster's file once, and skips corrupt files.
-     *
-     * @throws IOException if the parent directory cannot be read
-     */
-    static OtherClusterPorts of(Path folder) throws IOException {
-        Path own = folder.toAbsolutePath();
-        Map<Integer, String> owners = new HashMap<>();
-        for (KnownCluster other : ClusterHome.clustersIn(clusters(own))) {
-            if (!other.folder().equals(own)) {
-                for (MemberPorts ports : other.ports()) {
-                    owners.putIfAbsent(ports.clientPort(), other.name());
-                    owners.putIfAbsent(ports.peerPort(), other.name());
-                }
-            }
-        }
-        return new OtherClusterPorts(owners);
-    }
-
     /** Returns the parent directory, which contains all clusters. */
     static Path clusters(Path folder) {
         Path parent = folder.toAbsolutePath().getParent();

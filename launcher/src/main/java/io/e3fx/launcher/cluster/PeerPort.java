@@ -24,7 +24,7 @@ final class PeerPort {
 
     private static Optional<String> neighbour(MemberLayout member, int port) {
         try {
-            return OtherClusterPorts.of(member.logFile().resolveSibling("")).owner(port);
+            return ClusterHome.portsOfOtherClusters(member.logFile().resolveSibling("")).owner(port);
         } catch (IOException _) {
             return Optional.empty();
         }

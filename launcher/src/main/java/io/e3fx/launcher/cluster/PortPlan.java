@@ -1,5 +1,6 @@
 package io.e3fx.launcher.cluster;
 
+import java.util.NoSuchElementException;
 import io.e3fx.launcher.cluster.ClusterEvent.PortShifted;
 import io.e3fx.launcher.cluster.ClusterEvent.PortUse;
 import io.e3fx.launcher.cluster.ClusterEvent.PortsOfOther;
@@ -208,5 +209,23 @@ record PortPlan(SequencedMap<String, MemberPorts> ports, List<ClusterEvent> shif
                     .filter(port -> port >= MIN_PORT && port <= MAX_PORT)
                     .toArray();
         }
+    }
+
+    /** Returns the cluster with its members on the ports of this plan. */
+    ClusterRecord applyTo(ClusterRecord cluster) {
+        return new ClusterRecord(
+                cluster.members().stream()
+                        .map(m -> m.on(portsOf(ports, m.name()), busyClientPort(m.name())))
+                        .toList(),
+                cluster.basePort(),
+                cluster.settings());
+    }
+
+    private static MemberPorts portsOf(Map<String, MemberPorts> ports, String name) {
+        MemberPorts found = ports.get(name);
+        if (found == null) {
+            throw new NoSuchElementException("no ports for " + name);
+        }
+        return found;
     }
 }

@@ -62,7 +62,7 @@ public record SavedCluster(Path file) {
             checkSaveFile();
             return requested;
         } catch (IOException e) {
-            throw new ClusterException("cannot read " + ClusterOpening.reason(e), e);
+            throw new ClusterException("cannot read " + ClusterException.reason(e), e);
         }
         var machine = (OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean();
         return MemberMemory.toHold(bytes[0], requested, members, machine.getTotalMemorySize());
@@ -89,7 +89,7 @@ public record SavedCluster(Path file) {
                 throw new ClusterException(file + " is corrupt");
             }
         } catch (IOException e) {
-            throw new ClusterException("cannot read " + ClusterOpening.reason(e), e);
+            throw new ClusterException("cannot read " + ClusterException.reason(e), e);
         }
     }
 
@@ -103,7 +103,7 @@ public record SavedCluster(Path file) {
         try {
             AtomicFile.writeSecret(target, out -> Files.copy(SnapshotFile.locate(file), out));
         } catch (IOException e) {
-            throw new ClusterException("cannot write " + target + ": " + ClusterOpening.reason(e), e);
+            throw new ClusterException("cannot write " + target + ": " + ClusterException.reason(e), e);
         }
     }
 }

@@ -36,7 +36,7 @@ public record StorageStatus(String cluster, Optional<SpaceQuota> quota, boolean 
 
     /** The finding about one of {@link #alarms}. */
     MachineFinding alarm(String alarm) {
-        String name = cluster.equals(ClusterHome.DEFAULT_CLUSTER) ? "" : " " + cluster;
+        String name = cluster.equals(ClusterName.DEFAULT) ? "" : " " + cluster;
         String disarm = "; then run 'etcdctl alarm disarm'.";
         return alarm.equals("NOSPACE")
                 ? MachineFinding.fail(

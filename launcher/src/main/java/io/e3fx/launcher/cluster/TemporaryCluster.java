@@ -41,7 +41,7 @@ public final class TemporaryCluster implements AutoCloseable {
         PortReservation reserved = PortReservation.take();
         ports = reserved;
         LocalCluster opened = LocalCluster.open(
-                home.folder(ClusterHome.DEFAULT_CLUSTER),
+                home.folder(ClusterName.DEFAULT),
                 new ClusterSpec(
                         spec.members(),
                         OptionalInt.of(reserved.basePort()),

@@ -79,13 +79,13 @@ class PortPlanTest {
     @Test
     void aClientPortComesBackWhenItIsFreeAndIsNobodysMeanwhile() throws Exception {
         ClusterRecord founded = ClusterRecord.founding(usual());
-        ClusterRecord displaced = founded.withPorts(restarting(usual(), busy(2379)));
+        ClusterRecord displaced = restarting(usual(), busy(2379)).applyTo(founded);
         assertThat(displaced.entry("etcd1").ports().clientPort()).isEqualTo(2389);
-        ClusterRecord twice = displaced.withPorts(again(displaced, busy(2379, 2389)));
+        ClusterRecord twice = again(displaced, busy(2379, 2389)).applyTo(displaced);
         assertThat(twice.entry("etcd1").ports().clientPort()).isEqualTo(2399);
 
-        assertThat(twice.withPorts(again(twice, busy()))).isEqualTo(founded);
-        assertThat(twice.withPorts(PortPlan.restarting(twice, List.of("etcd1"), otherPorts("a", usual()), busy())))
+        assertThat(again(twice, busy()).applyTo(twice)).isEqualTo(founded);
+        assertThat(PortPlan.restarting(twice, List.of("etcd1"), otherPorts("a", usual()), busy()).applyTo(twice))
                 .isEqualTo(twice);
     }
 

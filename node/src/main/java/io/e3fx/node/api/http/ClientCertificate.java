@@ -17,11 +17,17 @@ final class ClientCertificate {
      */
     static Optional<String> userName(Request request) {
         ConnectionMetaData client = request.getConnectionMetaData();
-        if (!(client.getConnector() instanceof ClientConnector connector) || !connector.namesUsers()) {
+        if (!(client.getConnector() instanceof Policy connector) || !connector.namesUsers()) {
             return Optional.empty();
         }
         SslSessionData session = client.getConnection().getEndPoint().getSslSessionData();
         X509Certificate[] chain = session == null ? null : session.peerCertificates();
         return chain == null || chain.length == 0 ? Optional.empty() : CommonName.of(chain[0]);
+    }
+
+    /** Implemented by the connectors that accept client certificates. */
+    interface Policy {
+        /** Whether the common name in a client's certificate identifies a user. */
+        boolean namesUsers();
     }
 }

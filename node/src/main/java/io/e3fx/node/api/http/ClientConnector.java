@@ -22,7 +22,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Listens on one client address. */
-sealed class ClientConnector extends ServerConnector permits UnixConnector {
+sealed class ClientConnector extends ServerConnector implements ClientCertificate.Policy permits UnixConnector {
     private static final Logger LOG = LoggerFactory.getLogger(ClientConnector.class);
 
     /** The same accept backlog as etcd's, so that a burst of watchers is not refused. */
@@ -83,8 +83,8 @@ sealed class ClientConnector extends ServerConnector permits UnixConnector {
         return tls.isPresent();
     }
 
-    /** Returns whether the common name of a client certificate identifies a user. */
-    boolean namesUsers() {
+    @Override
+    public boolean namesUsers() {
         return tls.isPresent() && tls.get().namesUsers();
     }
 
